@@ -1,6 +1,6 @@
 package io.redisreplicaset.bench;
 
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.memory.Memory;

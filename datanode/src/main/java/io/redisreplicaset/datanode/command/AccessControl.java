@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.client.ClientLine;
+import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.acl.AclLog;
 import io.redisreplicaset.datanode.acl.Denial;

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 import java.util.function.BooleanSupplier;
 

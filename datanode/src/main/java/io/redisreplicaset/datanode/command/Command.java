@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import java.util.function.Predicate;
 import java.util.function.BiPredicate;
 import java.util.Map;

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandDocs;
+import io.redisreplicaset.datanode.command.spec.KeySpec;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Channels;
@@ -163,7 +169,7 @@ public static CommandBuilder define(CommandGroup group, String name, int arity, 
 
     // ------------------------------------------------------------------ documentation
 
-    /// @param itsSyntax in the notation described in [Argument]
+    /// @param itsSyntax in the notation described in `Argument`
     public CommandBuilder arguments(String itsSyntax) {
         syntax = itsSyntax;
         return this;

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;

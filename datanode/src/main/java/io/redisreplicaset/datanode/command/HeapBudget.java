@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 /// Limits the heap that one command uses for collected elements and propagated commands. The heap is far smaller than
 /// the data set, and exhausting it kills the node. So a request for millions of elements is rejected, or does only part

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.notify.PubSub;
+import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.Database;

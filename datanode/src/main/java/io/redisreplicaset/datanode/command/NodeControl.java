@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
+import io.redisreplicaset.datanode.command.client.Client;
 
 import java.util.List;
 

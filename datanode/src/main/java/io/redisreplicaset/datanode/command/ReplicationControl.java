@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.resp.RespWriter;
 

@@ -1,4 +1,12 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
+import io.redisreplicaset.datanode.command.notify.WatchTable;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.command.notify.Invalidations;
+import io.redisreplicaset.datanode.command.notify.PubSub;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.config.Settings;

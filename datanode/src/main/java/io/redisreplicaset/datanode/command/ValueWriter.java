@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;

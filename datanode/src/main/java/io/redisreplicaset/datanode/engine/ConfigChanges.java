@@ -1,9 +1,14 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.value.EncodingLimits;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 
 import io.redisreplicaset.datanode.command.ConfigControl;
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigRewriter;
 import io.redisreplicaset.datanode.config.Directive;

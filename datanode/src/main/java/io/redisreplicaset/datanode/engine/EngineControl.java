@@ -1,10 +1,21 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
+import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
+import io.redisreplicaset.datanode.engine.clients.BlockedClients;
+import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.clients.ParkedClients;
+import io.redisreplicaset.datanode.engine.port.Environment;
 
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.MemoryUsage;
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.command.NodeControl;
-import io.redisreplicaset.datanode.command.Transaction;
+import io.redisreplicaset.datanode.command.client.Transaction;
 import java.util.List;
 
 /// Delegates the operations behind CLIENT PAUSE, DEBUG, SHUTDOWN and similar commands to the engine's components.

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.server;
 
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.aof.AofHistory;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.replication.Replication;

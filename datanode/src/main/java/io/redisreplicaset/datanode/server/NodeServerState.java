@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.engine.LoadProgress;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.DatasetState;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.DataGate;
+import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ServerState;
+import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 

@@ -9,16 +9,16 @@ import io.netty.channel.ChannelPipeline;
 
 /// Fire-and-forget channel operations. A failed write raises an exception in the pipeline, which closes the channel, so
 /// callers need not check futures.
-final class ChannelActions {
+public final class ChannelActions {
     private ChannelActions() {}
 
     /// Queues bytes; the channel releases them.
-    static void write(ChannelHandlerContext ctx, ByteBuf bytes) {
+    public static void write(ChannelHandlerContext ctx, ByteBuf bytes) {
         ChannelFuture _ = ctx.write(bytes, ctx.voidPromise());
     }
 
     /// Runs `then` if the future fails.
-    static void onFailure(ChannelFuture underWay, Runnable then) {
+    public static void onFailure(ChannelFuture underWay, Runnable then) {
         ChannelFuture _ = underWay.addListener(done -> {
             if (!done.isSuccess()) {
                 run(then, underWay.channel().pipeline());
@@ -36,15 +36,15 @@ final class ChannelActions {
         }
     }
 
-    static void closeAfterWrites(ChannelHandlerContext ctx) {
+    public static void closeAfterWrites(ChannelHandlerContext ctx) {
         ChannelFuture _ = ctx.writeAndFlush(ctx.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
     }
 
-    static void close(Channel channel) {
+    public static void close(Channel channel) {
         ChannelFuture _ = channel.close();
     }
 
-    static void close(ChannelHandlerContext ctx) {
+    public static void close(ChannelHandlerContext ctx) {
         ChannelFuture _ = ctx.close();
     }
 }

@@ -6,8 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /// Both ends of a connection as CLIENT LIST shows them.
-record ConnectionAddresses(String remote, String local, boolean isLoopback) {
-    static ConnectionAddresses of(Channel channel) {
+public record ConnectionAddresses(String remote, String local, boolean isLoopback) {
+    public static ConnectionAddresses of(Channel channel) {
         if (channel.remoteAddress() instanceof InetSocketAddress remote) {
             boolean isLoopback =
                     remote.getAddress() != null && remote.getAddress().isLoopbackAddress();
@@ -27,7 +27,7 @@ record ConnectionAddresses(String remote, String local, boolean isLoopback) {
         return (bare.indexOf(':') >= 0 ? "[" + bare + "]" : bare) + ":" + internet.getPort();
     }
 
-    static int descriptor(Channel channel) {
+    public static int descriptor(Channel channel) {
         return channel instanceof UnixChannel unix ? unix.fd().intValue() : 0;
     }
 }

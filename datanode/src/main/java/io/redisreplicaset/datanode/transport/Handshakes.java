@@ -7,7 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.tls.TlsContext;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;

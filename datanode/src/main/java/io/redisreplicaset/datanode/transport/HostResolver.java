@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// Resolves hostnames without blocking the main thread. Each lookup runs on its own thread, since DNS may take seconds.
-final class HostResolver {
+public final class HostResolver {
     private HostResolver() {}
 
     /// Shortens the JVM's DNS cache from 30 seconds (10 for failures), during which a server with a new address would
@@ -22,7 +22,7 @@ final class HostResolver {
 
     /// @param mainThread runs the callbacks
     /// @param failed receives the error message
-    static void resolve(
+    public static void resolve(
             String host, int port, Executor mainThread, Consumer<InetSocketAddress> resolved, Consumer<String> failed) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         if (literal != null) {

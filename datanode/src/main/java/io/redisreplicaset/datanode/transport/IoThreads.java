@@ -12,27 +12,27 @@ import java.util.Objects;
 /// Implements `io-threads`: event loops that read and write client sockets, since those system calls dominate the cost
 /// of small requests. Parsing stays on the main thread, because it works in place and its limits depend on the previous
 /// request.
-final class IoThreads {
+public final class IoThreads {
     private static final long FLUSH_MILLIS = 1000;
 
     private final EventLoopGroup loops;
     private final Map<EventExecutor, SharedReadBuffer> readBuffers = new HashMap<>();
 
-    IoThreads(int count, TransportKind kind) {
+    public IoThreads(int count, TransportKind kind) {
         loops = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("io", true), kind.handlers());
         loops.forEach(loop -> readBuffers.put(loop, new SharedReadBuffer(MainEventLoop.READ_BYTES)));
     }
 
-    EventLoopGroup loops() {
+    public EventLoopGroup loops() {
         return loops;
     }
 
-    SharedReadBuffer readBufferOf(EventLoop loop) {
+    public SharedReadBuffer readBufferOf(EventLoop loop) {
         return Objects.requireNonNull(readBuffers.get(loop));
     }
 
     /// Waits until the I/O threads have attempted all queued writes. Called before the process exits.
-    void flush() {
+    public void flush() {
         loops.forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly(FLUSH_MILLIS));
     }
 }

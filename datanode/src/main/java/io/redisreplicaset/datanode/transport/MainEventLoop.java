@@ -8,7 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ManualIoEventLoop;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.Engine;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class MainEventLoop {
     /// The size of one socket read: enough for a deep pipeline, and small enough for the CPU cache. A 64 KiB value fits
     /// with its key, which avoids a second read and a copy.
-    static final int READ_BYTES = 72 * 1024;
+    public static final int READ_BYTES = 72 * 1024;
 
     /// The event loop's maximum sleep, even if no work is due.
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -66,13 +66,13 @@ public final class MainEventLoop {
 
     /// Creates a socket for connecting to another data node or a Sentinel. With TLS, it counts as connected only after
     /// the handshake.
-    Channel newLink() {
+    public Channel newLink() {
         return encryption.secureOutgoing(kind.client(), Directives.TLS_REPLICATION);
     }
 
     /// Returns a bootstrap for outgoing connections on this loop, with TCP_NODELAY and the same read size as client
     /// connections.
-    Bootstrap dial(ChannelFactory<Channel> sockets) {
+    public Bootstrap dial(ChannelFactory<Channel> sockets) {
         return new Bootstrap()
                 .group(loop)
                 .channelFactory(sockets)
@@ -81,11 +81,11 @@ public final class MainEventLoop {
                 .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
     }
 
-    PrewarmedConnections spareUpstream() {
+    public PrewarmedConnections spareUpstream() {
         return spareUpstream;
     }
 
-    Channel newPlainLink() {
+    public Channel newPlainLink() {
         return kind.client();
     }
 
@@ -105,35 +105,35 @@ public final class MainEventLoop {
         });
     }
 
-    MainThreadQueue inbox() {
+    public MainThreadQueue inbox() {
         return inbox;
     }
 
-    long nanos() {
+    public long nanos() {
         return clock.nanos();
     }
 
     /// The buffer that holds input while it is parsed. All connections share it, since only the main thread parses.
-    byte[] scratch() {
+    public byte[] scratch() {
         return scratch;
     }
 
-    ReplyBatch replies() {
+    public ReplyBatch replies() {
         return replies;
     }
 
-    QueryBufferPool queryBufferPool() {
+    public QueryBufferPool queryBufferPool() {
         return queryBufferPool;
     }
 
     /// A connection with output that awaits a flush.
-    interface Unflushed {
+    public interface Unflushed {
         void flush();
     }
 
     /// Schedules a flush at the end of the event-loop iteration, for output written outside the connection's own
     /// request processing.
-    void flushLater(Unflushed connection) {
+    public void flushLater(Unflushed connection) {
         unflushed.add(connection);
     }
 
@@ -214,7 +214,7 @@ public final class MainEventLoop {
     }
 
     /// Stops the loop after an internal error, which [#run] then throws.
-    void fail(Throwable cause) {
+    public void fail(Throwable cause) {
         if (failure == null) {
             failure = cause;
         }

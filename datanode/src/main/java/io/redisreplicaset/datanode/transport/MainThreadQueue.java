@@ -7,7 +7,7 @@ import java.util.Queue;
 ///
 /// The main thread takes one batch per event-loop iteration, so an iteration ends however fast clients send. An I/O
 /// thread blocks while the queue is full, leaving input in the kernel. The main thread never blocks.
-final class MainThreadQueue {
+public final class MainThreadQueue {
     /// The queue's capacity. It also bounds the input that a session can receive after it has paused reading.
     static final int MAX_BYTES = 256 * 1024;
 
@@ -25,7 +25,7 @@ final class MainThreadQueue {
     }
 
     /// @param itsBytes the size of the client input in the event
-    void put(Runnable event, int itsBytes) throws InterruptedException {
+    public void put(Runnable event, int itsBytes) throws InterruptedException {
         if (add(event, itsBytes)) {
             wakeMainThread.run();
         }
@@ -33,7 +33,7 @@ final class MainThreadQueue {
 
     /// Enqueues even if the queue is full. This is for the thread that answers heartbeats while the main thread is
     /// busy: it must never block, and queues only a few events per connection.
-    void putWithoutWaiting(Runnable event) {
+    public void putWithoutWaiting(Runnable event) {
         if (append(event, 0)) {
             wakeMainThread.run();
         }

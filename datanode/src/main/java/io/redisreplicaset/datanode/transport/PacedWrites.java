@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /// a fast reader would keep the loop writing, and TLS would encrypt a whole value into buffers at once.
 ///
 /// Queued writes count in the channel's pending bytes, so output buffer limits see them.
-final class PacedWrites extends ChannelDuplexHandler {
+public final class PacedWrites extends ChannelDuplexHandler {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final PendingWriteQueue queue;
@@ -33,7 +33,7 @@ final class PacedWrites extends ChannelDuplexHandler {
     }
 
     /// Installs this handler next to TLS or the socket, below all framing and proxy handlers.
-    static void install(Channel channel) {
+    public static void install(Channel channel) {
         ChannelPipeline pipeline = channel.pipeline();
         if (pipeline.get(PacedWrites.class) != null
                 || !channel.isActive()

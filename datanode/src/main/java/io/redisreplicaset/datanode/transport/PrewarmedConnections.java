@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// TLS connections to the next master, opened before a switchover pauses writes, since handshakes would otherwise
 /// dominate the pause. No request is sent on one until it is taken. If none is ready, the caller opens its own. Main
 /// thread only.
-final class PrewarmedConnections {
+public final class PrewarmedConnections {
     /// Limits prewarmed connections, which use the target node's `maxclients` slots and CPU.
     private static final int MAX = 16;
 
@@ -26,13 +26,13 @@ final class PrewarmedConnections {
     private final MainEventLoop mainLoop;
     private final List<Spare> spares = new ArrayList<>();
 
-    PrewarmedConnections(MainEventLoop mainLoop) {
+    public PrewarmedConnections(MainEventLoop mainLoop) {
         this.mainLoop = mainLoop;
     }
 
     /// Opens connections to the address until there are `count` (within the limit), and closes those to other
     /// addresses.
-    void keep(String host, int port, int count) {
+    public void keep(String host, int port, int count) {
         List.copyOf(spares).stream().filter(spare -> !spare.leadsTo(host, port)).forEach(Spare::discard);
         for (int lacking = Math.min(count, MAX) - spares.size(); lacking > 0; lacking--) {
             Spare spare = new Spare(host, port);
@@ -45,7 +45,7 @@ final class PrewarmedConnections {
     ///
     /// @param handler receives all further events, but no `channelActive`
     /// @return the handler's context
-    Optional<ChannelHandlerContext> take(String host, int port, ChannelInboundHandlerAdapter handler) {
+    public Optional<ChannelHandlerContext> take(String host, int port, ChannelInboundHandlerAdapter handler) {
         for (Spare spare : List.copyOf(spares)) {
             Channel channel = spare.channel;
             if (channel != null && spare.isReady && channel.isActive() && spare.leadsTo(host, port)) {

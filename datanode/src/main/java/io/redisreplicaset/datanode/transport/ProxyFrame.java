@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 /// ```
 ///   REPLIES*  [ STATE  REQUESTS*  END ]
 /// ```
-enum ProxyFrame {
+public enum ProxyFrame {
     /// Replies to forward to the client.
     REPLIES('R'),
     /// The serialized session of a client that the master has stopped serving, as in a switchover. The proxy
@@ -44,7 +44,7 @@ enum ProxyFrame {
     }
 
     /// Builds a complete frame, which a [Writer] passes through unchanged.
-    ByteBufHolder of(ByteBuf bytes) {
+    public ByteBufHolder of(ByteBuf bytes) {
         return new DefaultByteBufHolder(Unpooled.wrappedBuffer(head(bytes.readableBytes()), bytes));
     }
 
@@ -65,7 +65,7 @@ enum ProxyFrame {
     }
 
     /// The master's side: wraps all session output in [#REPLIES] frames.
-    static final class Writer extends ChannelOutboundHandlerAdapter {
+    public static final class Writer extends ChannelOutboundHandlerAdapter {
         @Override
         public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
             if (message instanceof ByteBuf replies && replies.isReadable()) {
@@ -76,7 +76,7 @@ enum ProxyFrame {
     }
 
     /// The proxy's side: decodes frames. It buffers only the header, and delivers payload bytes as they arrive.
-    static final class Reader {
+    public static final class Reader {
         private final ByteBuf head =
                 Unpooled.wrappedBuffer(new byte[HEAD_BYTES]).clear();
         private ProxyFrame kind = REPLIES;
@@ -84,7 +84,7 @@ enum ProxyFrame {
 
         /// @param parts receives payload chunks and must release them; called once for an empty frame
         /// @throws RespProtocolException the framing is invalid
-        void read(ByteBuf bytes, BiConsumer<ProxyFrame, ByteBuf> parts) {
+        public void read(ByteBuf bytes, BiConsumer<ProxyFrame, ByteBuf> parts) {
             while (bytes.isReadable()) {
                 if (missing > 0) {
                     int count = Math.min(missing, bytes.readableBytes());

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.transport;
 
 /// Caches one query buffer array from the last large request, for reuse by any client. Unlike a new array, it is in the
 /// CPU cache and creates no garbage. Main thread only.
-final class QueryBufferPool {
+public final class QueryBufferPool {
     static final int MIN_BYTES = 16 * 1024;
 
     /// The largest array that is cached. It does not count against the query buffer budget.
@@ -16,7 +16,7 @@ final class QueryBufferPool {
     private byte[] spare = NONE;
 
     /// Returns an array of at least `bytes` bytes. It is not cleared, and may contain another client's data.
-    byte[] take(int bytes) {
+    public byte[] take(int bytes) {
         if (spare.length < bytes || spare.length - bytes > bytes / SURPLUS_PART) {
             return new byte[bytes];
         }
@@ -26,7 +26,7 @@ final class QueryBufferPool {
     }
 
     /// @param unused an array that is no longer referenced
-    void give(byte[] unused) {
+    public void give(byte[] unused) {
         if (unused.length >= MIN_BYTES && unused.length <= MAX_BYTES) {
             spare = unused;
         }

@@ -6,7 +6,7 @@ import java.util.List;
 /// Flushes the small replies of an event-loop iteration together, after its requests have run. A client process with
 /// many connections is then woken only once. On a VM, separate wakeups cost 1/8 of the main thread's time under
 /// pipelining.
-final class ReplyBatch {
+public final class ReplyBatch {
     /// Larger output is flushed immediately, while it is still in the CPU cache.
     static final int MAX_BYTES = 16 * 1024;
 
@@ -16,7 +16,7 @@ final class ReplyBatch {
     private final List<MainEventLoop.Unflushed> waiting = new ArrayList<>();
 
     /// @param bytes the size of the connection's pending output
-    void add(MainEventLoop.Unflushed connection, long bytes) {
+    public void add(MainEventLoop.Unflushed connection, long bytes) {
         if (bytes > MAX_BYTES) {
             connection.flush();
             return;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// requests need no buffer allocation.
 ///
 /// If a handler retains the buffer, the next read allocates a new one.
-final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
+public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
     /// The maximum reads per connection and event-loop iteration, when [#readOn] requests more than one.
     private static final int MAX_READS = 16;
 
@@ -18,14 +18,14 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
     private @Nullable ByteBuf shared;
     private boolean readsOn;
 
-    SharedReadBuffer(int bytes) {
+    public SharedReadBuffer(int bytes) {
         super(MAX_READS);
         this.bytes = bytes;
     }
 
     /// Asks Netty to read the same connection again, because the last read completed no request. Finishing one
     /// large request at a time avoids holding a partial one on the heap for every connection.
-    void readOn() {
+    public void readOn() {
         readsOn = true;
     }
 

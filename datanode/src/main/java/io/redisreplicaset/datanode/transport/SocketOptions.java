@@ -13,7 +13,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import jdk.net.ExtendedSocketOptions;
 
 /// TCP options of an accepted or opened connection.
-final class SocketOptions {
+public final class SocketOptions {
     private static final int KEEPALIVE_PROBES = 3;
 
     /// The largest TCP_KEEPIDLE that Linux accepts. A larger `tcp-keepalive` is capped, because the error would
@@ -25,14 +25,14 @@ final class SocketOptions {
 
     private SocketOptions() {}
 
-    static void tune(Channel channel, Settings settings) {
+    public static void tune(Channel channel, Settings settings) {
         tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.whole(Directives.TCP_KEEPALIVE_SECONDS)));
     }
 
     /// Sets a short TCP keepalive on a connection that proxies a client to the master. A blocked or subscribed
     /// client sends nothing, and its own keepalive reaches only this node, so only these probes detect that the
     /// master's machine is gone or has rebooted.
-    static void tuneRelay(Channel channel) {
+    public static void tuneRelay(Channel channel) {
         tune(channel, RELAY_KEEPALIVE_SECONDS);
     }
 

@@ -2,16 +2,16 @@ package io.redisreplicaset.datanode.transport;
 import io.netty.util.concurrent.FastThreadLocalThread;
 
 /// The thread that answers heartbeats and the operator while the main thread is busy.
-    final class StandbyThread extends FastThreadLocalThread { static final int READ_BYTES = 4096;
+    public final class StandbyThread extends FastThreadLocalThread { public static final int READ_BYTES = 4096;
 
 
-        StandbyThread(Runnable task) {
+        public StandbyThread(Runnable task) {
             super(task, "standby");
             setDaemon(true);
         }
     
     /// Whether the caller runs on this event loop's thread. Thread-safe.
-    static boolean isCurrentThread() {
+    public static boolean isCurrentThread() {
         return Thread.currentThread() instanceof StandbyThread;
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///      '--another byte, or timeout--> handled according to `plain`
 /// ```
 /// The first handshake byte is a control character, which starts no RESP request.
-final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements HandshakeQueue.PendingHandshake {
+public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements HandshakeQueue.PendingHandshake {
     private static final byte HANDSHAKE_RECORD = 22;
 
     /// The size of a TLS record header: one byte of type, two of version and two of length (RFC 8446, 5.1).
@@ -37,7 +37,7 @@ final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements 
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// How to handle a plaintext connection.
-    enum Plain {
+    public enum Plain {
         SERVED,
         /// Closed after an error reply that gives the reason.
         REFUSED,
@@ -66,7 +66,7 @@ final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements 
 
     private boolean autoRead;
 
-    TlsDetectionHandler(Handshakes handshakes, Plain plain) {
+    public TlsDetectionHandler(Handshakes handshakes, Plain plain) {
         this.handshakes = handshakes;
         this.plain = plain;
     }

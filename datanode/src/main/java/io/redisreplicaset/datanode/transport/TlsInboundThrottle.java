@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Also limits the unsent records that TLS generates itself, such as replies to `KeyUpdate`, which no session accounts
 /// for. A record counts as such if no session output is outstanding.
-final class TlsInboundThrottle extends ChannelDuplexHandler {
+public final class TlsInboundThrottle extends ChannelDuplexHandler {
     /// Limits unsent TLS protocol records, at several times the number that a handshake needs.
     private static final int MAX_OWN_RECORDS = 64;
 
@@ -69,12 +69,12 @@ final class TlsInboundThrottle extends ChannelDuplexHandler {
         threads.execute(task);
     }
 
-    boolean isComputing() {
+    public boolean isComputing() {
         return stepsUnderWay > 0;
     }
 
     /// The total time that handshake tasks have spent queued and running.
-    long computingNanos() {
+    public long computingNanos() {
         return computedNanos + (isComputing() ? System.nanoTime() - computingSinceNanos : 0);
     }
 

@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.tls.TlsContext;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -37,12 +37,12 @@ public final class TlsPolicy {
         handshakes = new Handshakes(activeContext, log);
     }
 
-    Handshakes handshakes() {
+    public Handshakes handshakes() {
         return Objects.requireNonNull(handshakes, "TLS is required but not initialized");
     }
 
     /// Adds TLS to an outgoing channel before it connects, if `replicaset-tls` or the given directive requires it.
-    Channel secureOutgoing(Channel link, Directive<Boolean> asks) {
+    public Channel secureOutgoing(Channel link, Directive<Boolean> asks) {
         if (isOnLinks(asks)) {
             handshakes().secureLink(link);
         }
@@ -50,14 +50,14 @@ public final class TlsPolicy {
     }
 
     /// Adds TLS to a proxy connection to the master, if connections between nodes use TLS.
-    Channel secureProxy(Channel link) {
+    public Channel secureProxy(Channel link) {
         if (isOnLinks(Directives.TLS_REPLICATION)) {
             handshakes().secureProxyConnection(link);
         }
         return link;
     }
 
-    boolean isOnLinks(Directive<Boolean> asks) {
+    public boolean isOnLinks(Directive<Boolean> asks) {
         return settings.isOn(asks) || ReplicaSetTlsMode.of(settings).encryptsLinks();
     }
 }

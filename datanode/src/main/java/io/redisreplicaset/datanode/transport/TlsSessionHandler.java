@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes a TLS connection behave like a plain one for later handlers: it becomes connected and active after the
 /// handshake, it closes promptly, and bad input from the peer never counts as an internal error.
-final class TlsSessionHandler extends ChannelDuplexHandler {
+public final class TlsSessionHandler extends ChannelDuplexHandler {
 /// Records whether a TLS client presented a certificate. Absent on plaintext connections.
-static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY = AttributeKey.valueOf("client-security");
+public static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY = AttributeKey.valueOf("client-security");
 
     /// The timeout for writing the TLS close_notify record.
     private static final long CLOSE_NOTIFY_MILLIS = 100;

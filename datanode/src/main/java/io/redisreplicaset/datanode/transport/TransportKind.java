@@ -47,17 +47,17 @@ public enum TransportKind {
 
     /// Whether a flush only queues the write in the io_uring, to be submitted with the loop's next read. Its completion
     /// is a separate event.
-    boolean defersWrites() {
+    public boolean defersWrites() {
         return this == IO_URING;
     }
 
     /// Whether a connection can move to another event loop. With io_uring it cannot, because a cancelled read may still
     /// complete.
-    boolean canMoveConnections() {
+    public boolean canMoveConnections() {
         return this != IO_URING;
     }
 
-    IoHandlerFactory handlers() {
+    public IoHandlerFactory handlers() {
         return switch (this) {
             case EPOLL -> EpollIoHandler.newFactory();
             case IO_URING -> IoUringIoHandler.newFactory();
@@ -65,7 +65,7 @@ public enum TransportKind {
         };
     }
 
-    ServerChannel server() {
+    public ServerChannel server() {
         return switch (this) {
             case EPOLL -> new EpollServerSocketChannel();
             case IO_URING -> new IoUringServerSocketChannel();
@@ -73,7 +73,7 @@ public enum TransportKind {
         };
     }
 
-    SocketChannel client() {
+    public SocketChannel client() {
         return switch (this) {
             case EPOLL -> new EpollSocketChannel();
             case IO_URING -> new IoUringSocketChannel();
@@ -84,7 +84,7 @@ public enum TransportKind {
     /// A listener on a Unix socket.
     ///
     /// @throws IllegalArgumentException this transport has none
-    ServerChannel unixServer() {
+    public ServerChannel unixServer() {
         return switch (this) {
             case EPOLL -> new EpollServerDomainSocketChannel();
             case NIO -> new NioServerDomainSocketChannel();

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,17 +1,18 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.redisreplicaset.datanode.command.MemberCommandsPage.Decision;
 import io.redisreplicaset.datanode.command.MemberCommandsPage.Row;
-import io.redisreplicaset.datanode.command.all.AllCommands;
-import io.redisreplicaset.datanode.command.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.family.sentinel.SentinelCommands;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.MemberSettings;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.replicas.ReplconfHandler;
+import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import java.util.List;

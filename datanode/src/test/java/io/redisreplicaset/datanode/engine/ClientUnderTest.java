@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;

@@ -1,9 +1,10 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,13 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.all.AllCommands;
+import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Settings;
@@ -42,7 +45,7 @@ public final class EngineUnderTest {
         this(new Random(1), false, configuration);
     }
 
-    EngineUnderTest(boolean isMember, String... configuration) {
+    public EngineUnderTest(boolean isMember, String... configuration) {
         this(new Random(1), isMember, configuration);
     }
 
@@ -181,7 +184,7 @@ public final class EngineUnderTest {
         fromUpstream(upstream, words);
     }
 
-    void fromUpstream(Client upstream, String... words) {
+    public void fromUpstream(Client upstream, String... words) {
         engine.beginUpstreamBurst();
         engine.runFromUpstream(upstream, Request.of(words), new RespWriter());
     }

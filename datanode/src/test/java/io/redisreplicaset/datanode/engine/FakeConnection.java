@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
-import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.command.client.Connection;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;

@@ -1,9 +1,13 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.port.ServerState;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 
-import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.KeyMigration;
+import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
 import io.redisreplicaset.datanode.command.ReplicationControl;
@@ -22,7 +26,7 @@ import java.util.function.Consumer;
 /// list.
 public final class FakeSurroundings {
     /// The replica set's internal password, used if the node is a member.
-    static final InternalPassword PASSWORD = new InternalPassword("between-nodes", new Random(1));
+    public static final InternalPassword PASSWORD = new InternalPassword("between-nodes", new Random(1));
 
     private final EngineCore core;
     public final List<String> asked = new ArrayList<>();
@@ -39,10 +43,10 @@ public final class FakeSurroundings {
     public int replicasWithEverything;
 
     /// The highest replication offset that the fake replicas have acknowledged.
-    long ackedOffset = Long.MAX_VALUE;
+    public long ackedOffset = Long.MAX_VALUE;
 
     /// The number of calls to `replicasAt`.
-    int replicasCounted;
+    public int replicasCounted;
 
     public long partWantsTurnWithinNanos = Long.MAX_VALUE;
 

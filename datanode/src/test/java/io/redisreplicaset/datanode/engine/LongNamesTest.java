@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

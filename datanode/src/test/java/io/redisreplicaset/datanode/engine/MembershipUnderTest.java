@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.ReplicaHello;

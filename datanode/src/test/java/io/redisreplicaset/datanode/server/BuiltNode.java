@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Runs the node from its packaged jar and AOT cache. The cache cuts startup time to a third, which matters because the
 /// integration tests start hundreds of nodes.
-final class BuiltNode {
+public final class BuiltNode {
     private static final Path IMAGE_TOOLS = Path.of("../config/image");
 
     private static boolean isTrained;
@@ -17,7 +17,7 @@ final class BuiltNode {
     private BuiltNode() {}
 
     /// Returns the JVM arguments that select the AOT cache and the jar. The node's own arguments follow them.
-    static synchronized List<String> arguments() throws IOException {
+    public static synchronized List<String> arguments() throws IOException {
         Path lib = Path.of("target/dist/lib").toRealPath();
         if (!isTrained) {
             train(lib);

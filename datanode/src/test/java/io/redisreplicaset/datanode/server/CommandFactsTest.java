@@ -5,11 +5,11 @@ import io.redisreplicaset.datanode.command.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.Argument;
-import io.redisreplicaset.datanode.command.CommandFlag;
-import io.redisreplicaset.datanode.command.CommandSpec;
-import io.redisreplicaset.datanode.command.KeySpec;
-import io.redisreplicaset.datanode.command.all.AllCommands;
+import io.redisreplicaset.datanode.command.spec.Argument;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.KeySpec;
+import io.redisreplicaset.datanode.command.family.AllCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

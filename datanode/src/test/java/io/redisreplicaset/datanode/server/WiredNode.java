@@ -1,27 +1,27 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.engine.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.DataGate;
+import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaOutput;
+import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
-import io.redisreplicaset.datanode.engine.upstream.FakeUpstreams;
+import io.redisreplicaset.datanode.engine.replica.FakeUpstreams;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.LoadedHistory;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.redisreplicaset.datanode.command.Connection.StopReason;
+import io.redisreplicaset.datanode.command.client.Connection.StopReason;
 import org.junit.jupiter.api.Test;
 
 final class ReadSwitchTest {

@@ -10,7 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.coordinator.MonotonicClock;
 import io.redisreplicaset.operator.page.DashboardSource;
 import io.redisreplicaset.operator.page.PageServer;
-import io.redisreplicaset.operator.reconcile.BackupReconciler;
+import io.redisreplicaset.operator.reconcile.backup.BackupReconciler;
 import io.redisreplicaset.operator.reconcile.SetReconciler;
 import io.redisreplicaset.operator.reconcile.Takeover;
 import io.redisreplicaset.operator.telemetry.EventRecorder;

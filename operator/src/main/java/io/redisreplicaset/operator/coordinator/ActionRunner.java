@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.failure.PlainReason;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

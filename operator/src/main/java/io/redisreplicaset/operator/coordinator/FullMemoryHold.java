@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 

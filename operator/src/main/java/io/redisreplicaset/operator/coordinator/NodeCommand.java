@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 

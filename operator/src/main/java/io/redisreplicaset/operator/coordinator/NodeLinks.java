@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.topology.Address;
-import io.redisreplicaset.operator.topology.MasterSign;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.MasterSign;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.Address;
-import io.redisreplicaset.operator.topology.NodeFailure;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.Optional;
 
 /// A data node as the platform (Kubernetes or local mode) sees it, without querying the node.

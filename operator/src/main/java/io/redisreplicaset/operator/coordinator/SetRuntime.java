@@ -2,12 +2,12 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.FailoverTimeline;
-import io.redisreplicaset.operator.topology.Hosts;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.FailoverTimeline;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

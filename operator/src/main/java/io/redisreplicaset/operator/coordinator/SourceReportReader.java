@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.StatusMap;
-import io.redisreplicaset.operator.topology.SourceReport;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.Activity;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.PeerReport;
+import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.PeerReport;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.topology.Activity;
+import io.redisreplicaset.operator.topology.model.Activity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

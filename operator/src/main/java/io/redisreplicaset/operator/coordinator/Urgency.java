@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.FailoverStep;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.List;
 
 /// How urgently a replica set needs an active (not standby) coordinator. Pure.

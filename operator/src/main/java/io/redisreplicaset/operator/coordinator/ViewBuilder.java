@@ -1,13 +1,13 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.topology.MasterEndpoint;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.ObservedSet;
-import io.redisreplicaset.operator.topology.RejectedCommand;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.MasterEndpoint;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.StorageKind;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

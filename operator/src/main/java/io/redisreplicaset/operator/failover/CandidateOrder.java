@@ -1,14 +1,14 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.Activity;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.HistoryPosition;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Comparator;
 import java.util.Optional;
 

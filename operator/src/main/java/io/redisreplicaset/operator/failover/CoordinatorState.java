@@ -1,14 +1,14 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.FailoverStage;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.MasterSign;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MasterSign;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

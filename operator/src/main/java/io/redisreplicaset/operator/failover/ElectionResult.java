@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.Voter;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Optional;
 
 /// The current outcome of an election.

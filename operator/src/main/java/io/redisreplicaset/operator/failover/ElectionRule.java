@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

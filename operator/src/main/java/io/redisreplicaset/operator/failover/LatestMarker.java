@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.StorageKind;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.LastFailover;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.LastFailover;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;

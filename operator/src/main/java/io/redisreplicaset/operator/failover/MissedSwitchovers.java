@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.EpochChangeRequest;
-import io.redisreplicaset.operator.topology.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.FailoverStage;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.MasterSign;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MasterSign;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.Optional;
 
 /// In-memory state for reporting a failover and following it up. No election depends on it.

@@ -1,14 +1,14 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.TopologyPlanner;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

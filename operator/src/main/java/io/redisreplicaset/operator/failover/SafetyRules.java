@@ -2,10 +2,10 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.Reason.Severity;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;

@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.MonotonicClock;
 import io.redisreplicaset.operator.page.DashboardSource;
 import io.redisreplicaset.operator.page.PageServer;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
-import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.failure.PlainReason;
-import io.redisreplicaset.operator.topology.NodeFailure;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

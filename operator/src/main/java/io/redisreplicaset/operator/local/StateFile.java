@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

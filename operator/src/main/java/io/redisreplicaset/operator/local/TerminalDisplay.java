@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.api.Reason.Severity;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.local.TerminalSize.Size;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
 import java.time.InstantSource;
 import java.time.ZoneId;

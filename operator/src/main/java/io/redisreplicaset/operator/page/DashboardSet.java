@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.page;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.Optional;
 import java.util.function.Supplier;
 

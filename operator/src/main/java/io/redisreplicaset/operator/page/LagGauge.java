@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.page;
 
-import io.redisreplicaset.operator.topology.HistoryPosition;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import java.time.Instant;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.page;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Hosts;
-import io.redisreplicaset.operator.topology.NodeFailure;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

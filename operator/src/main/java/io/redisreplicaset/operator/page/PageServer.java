@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
+import io.redisreplicaset.operator.topology.model.FailoverTimeline.Stage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

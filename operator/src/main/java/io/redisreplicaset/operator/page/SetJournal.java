@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.page;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;

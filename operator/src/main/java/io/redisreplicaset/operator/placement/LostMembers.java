@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.placement;
-import io.redisreplicaset.operator.topology.RolloutGates;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 
 import io.redisreplicaset.operator.api.NodeFailureSpec;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.Reachability;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Reachability;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

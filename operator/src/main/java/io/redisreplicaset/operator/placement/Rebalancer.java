@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.placement;
 
 import io.redisreplicaset.operator.api.NodeFailureSpec;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.resource.NodeReadiness;
 import io.redisreplicaset.operator.text.Table;
-import io.redisreplicaset.operator.topology.LastFailover;
+import io.redisreplicaset.operator.topology.model.LastFailover;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,4 +1,10 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.api.RedisReplicaSet;

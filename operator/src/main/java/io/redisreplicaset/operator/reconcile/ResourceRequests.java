@@ -1,4 +1,8 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,4 +1,18 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.service.ChildObjects;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
+import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
+import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
+import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
+import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

@@ -1,4 +1,8 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
+import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
+import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
+import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;

@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.PersistenceSpec;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.SetCondition;
-import io.redisreplicaset.operator.topology.DiskSpace;
+import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

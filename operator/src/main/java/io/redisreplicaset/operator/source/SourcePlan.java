@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.source;
 
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,10 +3,10 @@ package io.redisreplicaset.operator.source;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.source.SourcePlan.Order;
 import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.SourceReport;
-import io.redisreplicaset.operator.topology.SourceReport.Cutover;
-import io.redisreplicaset.operator.topology.SourceReport.Stage;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.SourceReport;
+import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
+import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
 import java.util.List;
 import java.util.Optional;
 

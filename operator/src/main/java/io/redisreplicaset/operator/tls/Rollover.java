@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.tls;
 
-import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

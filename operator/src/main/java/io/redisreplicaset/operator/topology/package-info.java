@@ -1,45 +1,9 @@
 /// A replica set's observed state, its desired state, and the planner that reconciles them. Pure values.
 ///
-/// | observed state | duty |
+/// | subpackage | responsibility |
 /// |---|---|
-/// | [ClusterView] | all inputs to a decision, at one instant |
-/// | [ObservedSet], [ObservedNode] | the existing data nodes; one of them |
-/// | [Hosts] | the zones of their Kubernetes nodes, and which are being drained |
-/// | [Observation] | a timestamped observation: unknown does not mean absent |
-/// | [NodeStatus], [DiskSpace] | a data node's reported status; its disk usage |
-/// | [Activity] | how long a data node has been busy or stalled |
-/// | [SourceReport] | the master's report on replication from an external source |
-/// | [PeerReport], [RejectedCommand] | a peer's heartbeat state; the last rejected command |
-/// | [HistoryPosition], [Address], [NodeFailure] | epoch and offset; host and port; why a node is not running |
-///
-/// | desired and stored state | duty |
-/// |---|---|
-/// | [SetIntent], [StorageKind] | the desired state; the kind of storage |
-/// | [MaintenanceIntent], [RolloutGates] | fan-out, fenced nodes and hibernation; rolling update gates |
-/// | [SetRecord] | the failover record, updated only by compare-and-swap |
-/// | [MasterRecord], [MasterEndpoint] | the master and its epoch; the master Service's endpoint |
-/// | [VoterGroup], [Voter] | the voters and the write quorum; one voter |
-/// | [Attempt], [LastFailover], [DataLoss] | an epoch change in progress; the last failover; the last data loss |
-/// | [Deadlines] | shared timeouts and backoffs |
-///
-/// | planning | duty |
-/// |---|---|
-/// | [TopologyPlanner], [Plan] | plans node creation and deletion, labels and peers; its result |
-/// | `Upstreams`, `VoterPlan` | each replica's upstream; the next voter change |
-/// | `ReattachCheck` | when a replica may reattach to a relay that it bypassed |
-/// | `TreeLayout` | the zone-aware layout of a replication tree |
-/// | `CanaryStart`, `RollingUpdate` | a canary tests the user's configuration; nodes are replaced one by one |
-/// | [SwitchoverTargets] | the candidates for a switchover |
-/// | [PreferredMaster] | the switchover that honours `replica-priority` |
-/// | [Reachability] | which data nodes are unreachable |
-/// | [BusyNodes], [BusyRestart] | detects busy and stalled data nodes; restarts stuck ones |
-/// | [VolumeSnapshotSource] | chooses the data node for a VolumeSnapshot |
-/// | [Action] | the actions that both runtimes execute |
-/// | [EpochChangeRequest] | a request for a new epoch, which only the state machine in `failover` grants |
-/// | [ObservedChanges] | Events for the changes between two observations |
-/// | [RuntimeChanges] | settings and users that clients changed on one data node, and the warning about them |
-/// | [MasterSign] | when a master last responded to this coordinator |
-/// | [FailoverTimeline] | a failover's duration by stage, for reports and metrics |
+/// | `model` | A replica set's observed state, desired state and failover record |
+/// | `plan` | Plans the actions that bring a replica set to its desired state |
 @NullMarked
 package io.redisreplicaset.operator.topology;
 

@@ -4,7 +4,7 @@ import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

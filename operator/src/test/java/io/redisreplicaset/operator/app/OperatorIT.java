@@ -20,7 +20,7 @@ import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

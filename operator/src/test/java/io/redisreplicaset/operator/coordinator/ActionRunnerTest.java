@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.resource.Scene;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.resource.Scene;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.Optional;
 
 /// An in-memory set record that any number of coordinators update by compare-and-swap.

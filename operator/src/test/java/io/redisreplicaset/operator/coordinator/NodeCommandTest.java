@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

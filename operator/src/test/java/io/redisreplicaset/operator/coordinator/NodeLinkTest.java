@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.topology.Address;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.Recording;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

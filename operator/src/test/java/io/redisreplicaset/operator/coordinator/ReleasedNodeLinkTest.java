@@ -3,9 +3,9 @@ package io.redisreplicaset.operator.coordinator;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.Activity;
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.topology.Activity;
+import io.redisreplicaset.operator.topology.model.Activity;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

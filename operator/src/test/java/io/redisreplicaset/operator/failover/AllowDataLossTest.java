@@ -9,7 +9,7 @@ import static io.redisreplicaset.operator.failover.ElectionUnderTest.won;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
-import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.util.OptionalLong;

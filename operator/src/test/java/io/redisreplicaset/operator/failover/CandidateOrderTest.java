@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

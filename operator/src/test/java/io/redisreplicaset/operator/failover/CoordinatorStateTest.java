@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.Voter;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

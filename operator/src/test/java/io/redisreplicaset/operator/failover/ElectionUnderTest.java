@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Optional;
 
 /// Helpers that run an election in epoch 2 and inspect its result.

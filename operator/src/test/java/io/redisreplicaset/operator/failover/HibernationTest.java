@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
-import io.redisreplicaset.operator.topology.Deadlines;
-import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.Voter;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

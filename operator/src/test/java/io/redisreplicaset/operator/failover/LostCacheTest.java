@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Attempt;
-import io.redisreplicaset.operator.topology.DataLoss;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.DataLoss;
 import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.StorageKind;
+import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.failover.MasterHealth.Verdict;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -6,11 +6,11 @@ import static io.redisreplicaset.operator.failover.ElectionUnderTest.winner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
-import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
-import io.redisreplicaset.operator.topology.StorageKind;
+import io.redisreplicaset.operator.topology.model.StorageKind;
 import org.junit.jupiter.api.Test;
 
 /// The first election of a set whose first volume was restored from a VolumeSnapshot of a running replica.

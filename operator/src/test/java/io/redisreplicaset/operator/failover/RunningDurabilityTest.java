@@ -13,7 +13,7 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
 import io.redisreplicaset.operator.resource.StatusReport;
-import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.time.Instant;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

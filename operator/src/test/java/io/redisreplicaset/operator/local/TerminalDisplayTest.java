@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.local.TerminalSize.Size;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.topology.HistoryPosition;
+import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.placement;
-import io.redisreplicaset.operator.topology.RolloutGates;
-import io.redisreplicaset.operator.topology.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

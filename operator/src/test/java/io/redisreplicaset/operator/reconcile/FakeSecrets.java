@@ -11,11 +11,11 @@ import java.util.Map;
 
 /// A fake Kubernetes client that only reads and writes Secrets. Getting any other object returns the object that was
 /// passed in.
-final class FakeSecrets {
-    final Map<String, Secret> stored = new HashMap<>();
-    boolean refusesWrites;
+public final class FakeSecrets {
+    public final Map<String, Secret> stored = new HashMap<>();
+    public boolean refusesWrites;
 
-    KubernetesClient client() {
+    public KubernetesClient client() {
         return api(KubernetesClient.class, "");
     }
 

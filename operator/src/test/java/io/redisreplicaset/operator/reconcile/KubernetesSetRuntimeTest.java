@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

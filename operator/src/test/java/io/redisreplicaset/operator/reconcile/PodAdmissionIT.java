@@ -1,4 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
+import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

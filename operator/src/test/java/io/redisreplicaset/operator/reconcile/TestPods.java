@@ -6,12 +6,12 @@ import org.jspecify.annotations.NullMarked;
 
 /// Pods of the set `cache`, as the API server would show them.
 @NullMarked
-final class TestPods {
-    static final String SET_UID = "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1";
+public final class TestPods {
+    public static final String SET_UID = "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1";
 
     private TestPods() {}
 
-    static Pod created(String name) {
+    public static Pod created(String name) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -32,7 +32,7 @@ final class TestPods {
                 .build();
     }
 
-    static Pod running(String name) {
+    public static Pod running(String name) {
         Pod pod = new PodBuilder(created(name))
                 .withNewStatus()
                 .withPhase("Running")
@@ -47,7 +47,7 @@ final class TestPods {
         return withReady(pod, "True");
     }
 
-    static Pod withReady(Pod pod, String status) {
+    public static Pod withReady(Pod pod, String status) {
         return new PodBuilder(pod)
                 .editStatus()
                 .withConditions()
@@ -59,7 +59,7 @@ final class TestPods {
                 .build();
     }
 
-    static Pod deleting(Pod pod, String deadline) {
+    public static Pod deleting(Pod pod, String deadline) {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withDeletionTimestamp(deadline)
@@ -67,7 +67,7 @@ final class TestPods {
                 .build();
     }
 
-    static Pod atVersion(Pod pod, int version) {
+    public static Pod atVersion(Pod pod, int version) {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withResourceVersion(String.valueOf(version))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
-import io.redisreplicaset.operator.topology.MaintenanceIntent;
-import io.redisreplicaset.operator.topology.RolloutGates;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
-import io.redisreplicaset.operator.topology.DiskSpace;
+import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

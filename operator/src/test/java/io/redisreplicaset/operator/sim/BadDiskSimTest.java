@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.TopologyType;
-import io.redisreplicaset.operator.topology.Activity.Work;
+import io.redisreplicaset.operator.topology.model.Activity.Work;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

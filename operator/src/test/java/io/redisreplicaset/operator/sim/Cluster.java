@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.Address;
-import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Effect;
-import io.redisreplicaset.operator.topology.Activity.Work;
-import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.model.Activity.Work;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;

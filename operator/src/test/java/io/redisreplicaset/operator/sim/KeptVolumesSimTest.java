@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import org.junit.jupiter.api.Test;
 
 /// Sets whose record is empty although their disks hold data: deleted and created again, or their status was lost.

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.Activity;
-import io.redisreplicaset.operator.topology.Activity.Work;
+import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.Activity.Work;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.NodeMeta;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.ClusterView;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.List;
 import java.util.Optional;
 

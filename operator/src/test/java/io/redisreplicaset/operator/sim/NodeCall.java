@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Outcome;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import java.time.Instant;
 import java.util.Optional;
 

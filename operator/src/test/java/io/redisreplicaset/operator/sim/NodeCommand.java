@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.PeerAddress;
-import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -6,11 +6,11 @@ import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.DiskSpace;
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.PeerReport;
-import io.redisreplicaset.operator.topology.RuntimeChanges;
-import io.redisreplicaset.operator.topology.SourceReport;
+import io.redisreplicaset.operator.topology.model.DiskSpace;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.RuntimeChanges;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Optional;
 
 /// Builds the status of a simulated data node, as the operator would parse it.

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
-import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.Voter;
-import io.redisreplicaset.operator.topology.VoterGroup;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.TopologyType;
-import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

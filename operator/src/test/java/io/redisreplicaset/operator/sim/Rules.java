@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;

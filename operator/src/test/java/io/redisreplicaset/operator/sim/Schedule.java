@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.FailoverStage;
-import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.NodeStatus;
-import io.redisreplicaset.operator.topology.Observation;
-import io.redisreplicaset.operator.topology.ObservedNode;
-import io.redisreplicaset.operator.topology.RejectedCommand;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import java.util.Optional;
 

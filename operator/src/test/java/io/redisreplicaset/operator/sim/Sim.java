@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.topology.Action;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
-import io.redisreplicaset.operator.topology.MaintenanceIntent;
-import io.redisreplicaset.operator.topology.SetIntent;
-import io.redisreplicaset.operator.topology.StorageKind;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 
 /// Stores the set's record, which is replaced as a whole by compare-and-swap.
 final class Store {

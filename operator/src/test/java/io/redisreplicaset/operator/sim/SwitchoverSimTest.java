@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

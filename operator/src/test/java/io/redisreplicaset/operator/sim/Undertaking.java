@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
-import io.redisreplicaset.operator.topology.MaintenanceIntent;
-import io.redisreplicaset.operator.topology.RolloutGates;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.sim;
 
-import io.redisreplicaset.operator.topology.MasterRecord;
-import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.tls.Rollover.Step;
-import io.redisreplicaset.operator.topology.NodeStatus.Certificates;
+import io.redisreplicaset.operator.topology.model.NodeStatus.Certificates;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

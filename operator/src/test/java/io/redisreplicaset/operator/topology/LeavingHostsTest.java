@@ -1,4 +1,9 @@
 package io.redisreplicaset.operator.topology;
+import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.ClusterView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

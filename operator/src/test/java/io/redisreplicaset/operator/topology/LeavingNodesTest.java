@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.topology;
+import io.redisreplicaset.operator.topology.model.Action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,17 @@
 package io.redisreplicaset.operator.topology;
+import io.redisreplicaset.operator.topology.model.Observation;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Activity;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.DiskSpace;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.RuntimeChanges;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.PeerReport;
+import io.redisreplicaset.operator.topology.model.SourceReport;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.LinkStatus;
@@ -234,7 +247,7 @@ public final class NodeSketch {
                 RuntimeChanges.NONE);
     }
 
-    ObservedNode observed() {
+    public ObservedNode observed() {
         Observation<NodeStatus> fact =
                 answers ? new Observation.Known<>(status(), askedAt) : new Observation.Unknown<>("no answer", askedAt);
         return new ObservedNode(

@@ -1,4 +1,18 @@
 package io.redisreplicaset.operator.topology;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.ObservedSet;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.MasterEndpoint;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.StorageKind;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.Attempt;
 
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.AofBuffer;
-import io.redisreplicaset.datanode.engine.MemoryLimits;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
-import io.redisreplicaset.datanode.command.BlockReason;
+import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;

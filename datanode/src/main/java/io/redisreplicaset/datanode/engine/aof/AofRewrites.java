@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.InfoLines;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
 import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;

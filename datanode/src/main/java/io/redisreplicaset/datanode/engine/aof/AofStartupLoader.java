@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.AofBuffer;
-import io.redisreplicaset.datanode.engine.MemoryLimits;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.ProcessExit;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.LoadBackoff;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.WritePath;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;

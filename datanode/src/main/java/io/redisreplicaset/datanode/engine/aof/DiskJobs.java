@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.aof;
 
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.MemoryUse;
-import io.redisreplicaset.datanode.engine.MemoryPressure;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 
-import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.NullConnection;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.LoadMemoryBudget;
-import io.redisreplicaset.datanode.engine.UnappliedCommand;
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.aof.AofReplay.Failure;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
-import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.engine.BusyClock;
-import io.redisreplicaset.datanode.engine.BusyLimits;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;

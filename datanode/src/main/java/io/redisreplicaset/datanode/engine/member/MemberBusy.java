@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.ReplyGate;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import io.redisreplicaset.datanode.config.Settings;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.BusyClock;
-import io.redisreplicaset.datanode.engine.BusyLimits;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ScriptMember;
+import io.redisreplicaset.datanode.engine.port.ScriptMember;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 
 /// Keeps a member from blaming its peers for delays caused by its own long commands, and supplies the membership state

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.Clock;
-import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.MemoryUse;
-import io.redisreplicaset.datanode.engine.WritePath;
-import io.redisreplicaset.datanode.engine.Diagnostics;
-import io.redisreplicaset.datanode.command.PubSub;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.Succession;
+import io.redisreplicaset.datanode.engine.propagation.Succession;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember.MemberDisk;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember.Ports;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;

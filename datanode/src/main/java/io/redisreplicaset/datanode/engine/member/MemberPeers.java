@@ -1,5 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.engine.Clock;
-import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;

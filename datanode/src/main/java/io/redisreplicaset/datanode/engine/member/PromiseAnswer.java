@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.command.BlockReason;
+import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.resp.RespWriter;

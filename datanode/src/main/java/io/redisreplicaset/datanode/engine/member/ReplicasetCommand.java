@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
-import io.redisreplicaset.datanode.command.BlockReason;
-import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.ConnectionLimit;
+import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.login.InternalPassword;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.NodeLog;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
-import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.replication;
 
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.engine.NodeLog;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.WritePauseReason;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
+import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.replication.master.FailoverRequest;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
 import java.util.List;

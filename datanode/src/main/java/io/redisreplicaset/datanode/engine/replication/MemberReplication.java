@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.replication;
 
-import io.redisreplicaset.datanode.engine.upstream.LinkReport;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;

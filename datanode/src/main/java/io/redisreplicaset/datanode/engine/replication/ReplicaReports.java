@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.replication;
 
-import io.redisreplicaset.datanode.engine.NodeLog;
-import io.redisreplicaset.datanode.engine.SetMembership;
-import io.redisreplicaset.datanode.engine.replicas.ReplconfHandler;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
+import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 
 /// Routes a replica's REPLCONF messages to the replica registry, membership, or this node's own upstream.

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.replication;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.SetMembership;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaSnapshots;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.master.ReplicaSnapshots;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 

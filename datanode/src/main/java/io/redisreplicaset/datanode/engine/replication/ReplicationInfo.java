@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.engine.InfoLines;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.InfoReport;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.replication.BacklogRange;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;

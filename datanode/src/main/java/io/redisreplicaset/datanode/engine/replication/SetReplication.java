@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.engine.replication;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.upstream.LinkReport;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;

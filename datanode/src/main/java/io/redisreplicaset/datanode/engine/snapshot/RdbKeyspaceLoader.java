@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.DatasetState;
-import io.redisreplicaset.datanode.engine.Functions;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.Functions;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.LoadMemoryBudget;
-import io.redisreplicaset.datanode.engine.RuntimeState;
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+import io.redisreplicaset.datanode.engine.state.RuntimeState;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import java.util.Optional;
 
 /// Metadata read from an RDB's aux fields.

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.ProcessExit;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;

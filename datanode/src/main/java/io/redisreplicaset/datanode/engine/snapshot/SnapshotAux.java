@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import io.redisreplicaset.datanode.command.ServerVersion;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.command.stats.ServerVersion;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.replication.ReplicationId;

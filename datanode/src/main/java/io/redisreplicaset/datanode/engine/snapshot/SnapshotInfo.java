@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.InfoLines;
-import io.redisreplicaset.datanode.engine.Clock;
-import io.redisreplicaset.datanode.engine.DatasetState;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
 import java.util.Locale;
 
 /// The `persistence` section of INFO, in Redis 7.0's order. There is no fork, so the copy-on-write fields report the

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.MemoryUse;
-import io.redisreplicaset.datanode.engine.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.state.ClientState;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;

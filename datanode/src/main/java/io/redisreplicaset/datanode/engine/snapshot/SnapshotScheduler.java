@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.Clock;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.MemoryLimits;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.Clock;
-import io.redisreplicaset.datanode.engine.NodeIdentity;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
@@ -46,7 +46,7 @@ final class SnapshotStatus {
     /// Records a successful save.
     ///
     /// @param changesCovered the saved changes, to subtract from
-    ///     [io.redisreplicaset.datanode.command.NodeStats#dirty]
+    ///     [io.redisreplicaset.datanode.command.stats.NodeStats#dirty]
     void succeeded(long changesCovered) {
         stats.dirty -= changesCovered;
         lastFailed = false;

@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.InfoLines;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.AofBuffer;
-import io.redisreplicaset.datanode.engine.Diagnostics;
-import io.redisreplicaset.datanode.engine.DatasetState;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.SnapshotControl;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.InfoReport;
-import io.redisreplicaset.datanode.engine.InfoSource;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     /// The save in progress.
     ///
-    /// @param changes the part of [io.redisreplicaset.datanode.command.NodeStats#dirty] that it covers
+    /// @param changes the part of [io.redisreplicaset.datanode.command.stats.NodeStats#dirty] that it covers
     /// @param isFlushSave whether only a FLUSHALL triggered it
     private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave) {}
 

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.Environment;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.MemoryPressure;
-import io.redisreplicaset.datanode.command.ClientRegistry;
-import io.redisreplicaset.datanode.engine.WritePath;
-import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.source.SourceAccess;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.login.InternalPassword;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
+import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.source;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.Dataset;
-import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
-import io.redisreplicaset.datanode.engine.upstream.FullSyncListener;
-import io.redisreplicaset.datanode.engine.upstream.ReplicationSink;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamLoad;
+import io.redisreplicaset.datanode.engine.replica.FullSyncListener;
+import io.redisreplicaset.datanode.engine.replica.ReplicationSink;
+import io.redisreplicaset.datanode.engine.replica.UpstreamLoad;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.replication.PsyncRequest;

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.EventLoopTask;
-import io.redisreplicaset.datanode.engine.InfoReport;
-import io.redisreplicaset.datanode.engine.ProcessExit;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.BufferLimits;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.snapshot.RandomWrites;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;

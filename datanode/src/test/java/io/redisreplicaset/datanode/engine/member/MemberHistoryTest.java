@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.engine.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
-import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

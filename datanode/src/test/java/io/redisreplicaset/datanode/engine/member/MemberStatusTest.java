@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.engine.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.command.ServerVersion;
+import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication.AttachedReplica;
-import io.redisreplicaset.datanode.engine.upstream.LinkReport;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.MembershipStatus;

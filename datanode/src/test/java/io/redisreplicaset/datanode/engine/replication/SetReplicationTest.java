@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
-import io.redisreplicaset.datanode.engine.upstream.ReplicaSink;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
-import io.redisreplicaset.datanode.engine.upstream.UpstreamLoads;
+import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
 import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.engine.shutdown;
-import io.redisreplicaset.datanode.engine.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
-import io.redisreplicaset.datanode.engine.InfoReport;
-import io.redisreplicaset.datanode.engine.ProcessExit;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
 import java.io.IOException;

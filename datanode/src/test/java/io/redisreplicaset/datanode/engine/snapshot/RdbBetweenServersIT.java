@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import java.io.IOException;

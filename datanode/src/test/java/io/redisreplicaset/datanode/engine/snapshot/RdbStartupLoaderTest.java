@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.ProcessExit;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture.Collected;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotJob.End;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotJob.Stage;

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.engine.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.command.CommandFlag;
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.script.LibraryFunction;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
 import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.login.Seals;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.replication.FakeReplica;
-import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;

@@ -1,9 +1,0 @@
-/// Assembles all command families.
-///
-/// | file | responsibility |
-/// |---|---|
-/// | [AllCommands] | builds a data node's command table, and the command list for ACL rules |
-@NullMarked
-package io.redisreplicaset.datanode.command.all;
-
-import org.jspecify.annotations.NullMarked;

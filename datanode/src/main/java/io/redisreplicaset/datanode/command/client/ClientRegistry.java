@@ -1,0 +1,73 @@
+package io.redisreplicaset.datanode.command.client;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// The connected clients by id, in connection order.
+public final class ClientRegistry {
+    private final Map<Long, Client> byId = new LinkedHashMap<>();
+    private final QueryBufferBudget queryBufferBudget;
+    private long nextId = 1;
+
+    /// @param heapHas tests whether a given number of heap bytes is free for requests
+    public ClientRegistry(LongPredicate heapHas) {
+        queryBufferBudget = new QueryBufferBudget(Runtime.getRuntime().maxMemory() / 2, heapHas);
+    }
+
+    /// The heap budget for the pending requests of all clients.
+    public QueryBufferBudget queryBufferBudget() {
+        return queryBufferBudget;
+    }
+
+    public long newId() {
+        return nextId++;
+    }
+
+    public void add(Client client) {
+        byId.put(client.id(), client);
+    }
+
+    public void remove(Client client) {
+        recount(client, client.name(), "");
+        recount(client, client.libraryName(), "");
+        recount(client, client.libraryVersion(), "");
+        byId.remove(client.id());
+    }
+
+    /// @throws ErrorReply if the name exceeds the heap budget, which also covers the library name and version
+    public void name(Client client, String name) {
+        recount(client, client.name(), name);
+        client.name(name);
+    }
+
+    public void libraryName(Client client, String name) {
+        recount(client, client.libraryName(), name);
+        client.libraryName(name);
+    }
+
+    public void libraryVersion(Client client, String version) {
+        recount(client, client.libraryVersion(), version);
+        client.libraryVersion(version);
+    }
+
+    private void recount(Client client, String before, String after) {
+        if (byId.containsKey(client.id())) {
+            queryBufferBudget.rename(before, after);
+        }
+    }
+
+    public @Nullable Client find(long id) {
+        return byId.get(id);
+    }
+
+    public Collection<Client> all() {
+        return byId.values();
+    }
+
+    public int size() {
+        return byId.size();
+    }
+}

@@ -1,0 +1,39 @@
+package io.redisreplicaset.datanode.command.client;
+
+import java.util.Arrays;
+
+/// Bytes that can be the key of a Java map: a channel, a watched key. The array is not copied and not to be changed.
+public final class KeyBytes implements Comparable<KeyBytes> {
+    private final byte[] bytes;
+    private final int hash;
+
+    public KeyBytes(byte[] bytes) {
+        this.bytes = bytes;
+        this.hash = Arrays.hashCode(bytes);
+    }
+
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    public boolean startsWith(KeyBytes prefix) {
+        int length = prefix.bytes.length;
+        return bytes.length >= length && Arrays.equals(bytes, 0, length, prefix.bytes, 0, length);
+    }
+
+    /// Compares lexicographically by unsigned bytes.
+    @Override
+    public int compareTo(KeyBytes other) {
+        return Arrays.compareUnsigned(bytes, other.bytes);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof KeyBytes that && hash == that.hash && Arrays.equals(bytes, that.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return hash;
+    }
+}

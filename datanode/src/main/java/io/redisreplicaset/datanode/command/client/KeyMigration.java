@@ -1,0 +1,176 @@
+package io.redisreplicaset.datanode.command.client;
+
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The state of one MIGRATE: the requests for the target server, its replies so far, and whether the keys were modified
+/// locally meanwhile. Main thread only.
+///
+/// ```
+///   in progress --> all keys have replies --.
+///       |---------> rejected entirely ------|--> over --> ended
+///       '---------> I/O failure ------------'
+/// ```
+public final class KeyMigration {
+    /// The target server of a MIGRATE.
+    ///
+    /// @param login the AUTH arguments: a password, or a user and a password; empty for no AUTH
+    /// @param timeoutMillis the maximum time without progress
+    public record Target(String host, int port, long database, List<KeyBytes> login, long timeoutMillis) {
+        public Target {
+            login = List.copyOf(login);
+        }
+    }
+
+    /// The I/O step at which the transfer failed.
+    public enum Failure {
+        CONNECTING,
+        WRITING,
+        READING
+    }
+
+    /// A migrating key, as it was when its RESTORE request was built.
+    private static final class MigratingKey {
+        final int keyIndex;
+        final long expireAtMillis;
+        final byte[] request;
+        final WatchedKeys.Watch watch;
+
+        MigratingKey(int keyIndex, long expireAtMillis, byte[] request, WatchedKeys.Watch watch) {
+            this.keyIndex = keyIndex;
+            this.expireAtMillis = expireAtMillis;
+            this.request = request;
+            this.watch = watch;
+        }
+    }
+
+    private final Target target;
+    private final WatchedKeys.Registry watches;
+    private final QueryBufferBudget budget;
+    private final WatchedKeys watched = new WatchedKeys(true);
+    private final List<MigratingKey> keys = new ArrayList<>();
+    private final BitSet taken = new BitSet();
+    private int answers;
+    private @Nullable String refusal;
+    private boolean isRefusedAsWhole;
+    private @Nullable Failure failure;
+    private boolean hasEnded;
+
+    /// @param budget the heap budget that the outgoing requests are charged to
+    public KeyMigration(Target target, WatchedKeys.Registry watches, QueryBufferBudget budget) {
+        this.target = target;
+        this.watches = watches;
+        this.budget = budget;
+    }
+
+    /// Adds a key and starts watching it for changes.
+    ///
+    /// @param keyIndex its argument index in the MIGRATE request
+    /// @param expireAtMillis the stored key's expiry time
+    /// @param request the encoded RESTORE for the target server
+    /// @throws ErrorReply if the heap budget is exhausted
+    public void add(Database database, byte[] key, int keyIndex, long expireAtMillis, byte[] request, long nowMillis) {
+        WatchedKeys.Watch watch = watches.watch(watched, database, key, nowMillis);
+        budget.keep(request);
+        keys.add(new MigratingKey(keyIndex, expireAtMillis, request, watch));
+    }
+
+    public Target target() {
+        return target;
+    }
+
+    public int size() {
+        return keys.size();
+    }
+
+    /// The encoded RESTORE request for one key. The caller must not modify it.
+    public byte[] request(int index) {
+        return keys.get(index).request;
+    }
+
+    // ------------------------------------------------------------------ progress
+
+    /// Records the target's reply for the next key.
+    ///
+    /// @param error null if the target accepted the key
+    public void answered(@Nullable String error) {
+        if (error == null) {
+            taken.set(answers);
+        } else if (refusal == null) {
+            refusal = error;
+        }
+        answers++;
+    }
+
+    /// Records that the target rejected the transfer before any key was sent.
+    public void refused(String error) {
+        refusal = error;
+        isRefusedAsWhole = true;
+    }
+
+    public void failed(Failure where) {
+        failure = where;
+    }
+
+    /// The number of keys for which the target has replied.
+    public int answers() {
+        return answers;
+    }
+
+    public boolean isOver() {
+        return failure != null || isRefusedAsWhole || answers == keys.size();
+    }
+
+    /// Whether the client no longer waits for this transfer, so that it can be abandoned.
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    // ------------------------------------------------------------------ outcome
+
+    /// The first error reply from the target server, or null.
+    public @Nullable String refusal() {
+        return refusal;
+    }
+
+    public @Nullable Failure failure() {
+        return failure;
+    }
+
+    public int keyIndex(int index) {
+        return keys.get(index).keyIndex;
+    }
+
+    public boolean isAccepted(int index) {
+        return taken.get(index);
+    }
+
+    /// Whether a client modified or deleted the key on this node during the MIGRATE, before [#stopWatching].
+    public boolean wasChanged(int index) {
+        return keys.get(index).watch.isTouched();
+    }
+
+    /// Whether the TTL that was sent to the target has run out.
+    public boolean isExpired(int index, long nowMillis) {
+        long end = keys.get(index).expireAtMillis;
+        return end != StoredKey.NO_EXPIRY && nowMillis > end;
+    }
+
+    /// Stops watching the keys, because MIGRATE itself makes all further changes to them.
+    public void stopWatching() {
+        watches.unwatchAll(watched);
+    }
+
+    /// Releases the transfer's watches and heap budget.
+    public void end() {
+        if (!hasEnded) {
+            hasEnded = true;
+            stopWatching();
+            keys.forEach(key -> budget.free(key.request));
+        }
+    }
+}

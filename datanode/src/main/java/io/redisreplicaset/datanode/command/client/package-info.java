@@ -1,0 +1,18 @@
+/// A connected client and its state: transaction, subscriptions, watched keys, blocking.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [EffectiveFlags] | the flags of a request that is queued in MULTI or executed by EXEC |
+/// | [Client], [ClientLine], [ClientRegistry] | one client; its CLIENT LIST line; all clients by id |
+/// | [Connection], [NullConnection] | a client's socket; a stub for clients without one |
+/// | [BlockReason], [QueryBufferBudget] | why a client is blocked; the heap budget for pending requests |
+/// | [Transaction] | the commands between MULTI and EXEC |
+/// | [Subscriptions] | one client's subscriptions |
+/// | [WatchedKeys] | a client's WATCH keys, and whether any was modified |
+/// | [Tracking] | a client's CLIENT TRACKING options |
+/// | [KeyBytes] | bytes as the key of a Java map |
+/// | [KeyMigration] | the keys being migrated |
+@NullMarked
+package io.redisreplicaset.datanode.command.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.redisreplicaset.datanode.command.family.acl;
+
+import io.redisreplicaset.datanode.acl.Rules;
+import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.Users;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Disconnects clients that lost their access through an ACL change.
+final class AclDisconnects {
+    private AclDisconnects() {}
+
+    /// Disconnects clients whose user was deleted, or replaced by a new user of the same name.
+    static void closeThoseWithoutUser(Invocation in) {
+        Users users = in.node().access().users();
+        close(in, client -> {
+            User user = client.user();
+            boolean isOfTheNode = client.isControl() || client.isUpstream();
+            return !isOfTheNode && users.find(user.name()) != user;
+        });
+    }
+
+    /// Disconnects clients subscribed to a channel or pattern that their user may no longer access.
+    static void closeThoseWithoutChannels(Invocation in, User user, Rules before) {
+        if (!user.rules().keepsChannelsOf(before)) {
+            close(in, client -> client.user() == user && !maySubscribe(client, user.rules()));
+        }
+    }
+
+    private static boolean maySubscribe(Client client, Rules rules) {
+        return allAllowed(client.subscriptions().patterns(), rules, true)
+                && allAllowed(client.subscriptions().channels(), rules, false)
+                && allAllowed(client.subscriptions().shardChannels(), rules, false);
+    }
+
+    private static boolean allAllowed(Iterable<KeyBytes> names, Rules rules, boolean arePatterns) {
+        for (KeyBytes name : names) {
+            if (!rules.allowsChannel(name.bytes(), arePatterns)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void close(Invocation in, Predicate<Client> isLost) {
+        for (Client client : List.copyOf(in.node().clients().all())) {
+            if (!isLost.test(client)) {
+                continue;
+            }
+            if (client == in.client()) {
+                client.closeAfterReply();
+            } else {
+                client.kill();
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.redisreplicaset.datanode.command.family.acl;
+
+import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.Users;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import java.util.List;
+
+/// Restricts ACL SETUSER and ACL DELUSER on a replica set member. A client may add local users, but may not change
+/// users from the spec or allow passwordless access to a member that requires a password.
+final class MemberUsers {
+    private MemberUsers() {}
+
+    /// @throws ErrorReply if the operator manages this user
+    static void requireUnmanaged(Invocation in, String name) {
+        if (in.node().membership().isMember() && in.node().access().users().isManaged(name)) {
+            throw new ErrorReply("ERR This node belongs to a set, which manages this user. Change it in spec.auth");
+        }
+    }
+
+    /// Rejects the ACL rule `nopass` on a replica set member that requires passwords. Besides opening access, a
+    /// passwordless `default` user would make `protected-mode` lock out the operator and the other data nodes.
+    ///
+    /// @throws ErrorReply if the rules would allow a passwordless login although a password is required now
+    static void requireNoOpenLogin(Invocation in, String name, List<String> rules) {
+        if (!in.node().membership().isMember() || rules.stream().noneMatch("nopass"::equalsIgnoreCase)) {
+            return;
+        }
+        Users users = in.node().access().users();
+        User user = users.find(name);
+        if (in.node().access().needsLogin() || (user != null && !user.rules().needsNoPassword())) {
+            throw new ErrorReply("ERR This node belongs to a set that requires passwords, so nopass is refused."
+                    + " Give the user a password, or use spec.auth.defaultUser.passwordless");
+        }
+    }
+}

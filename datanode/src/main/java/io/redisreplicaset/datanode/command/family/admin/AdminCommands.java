@@ -1,0 +1,235 @@
+package io.redisreplicaset.datanode.command.family.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOADING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_MULTI;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Server administration commands, such as INFO, SAVE, FLUSHALL and SHUTDOWN.
+public final class AdminCommands {
+    private AdminCommands() {}
+
+    public static void register(CommandTable table) {
+        table.add(define(CommandGroup.SERVER, "info", -1, "1.0.0", "Reports server state and statistics by section.")
+                .arguments("[section...]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
+                .flags(LOADING, STALE)
+                .categories(Category.DANGEROUS)
+                .runs(AdminCommands::info));
+        table.add(define(CommandGroup.SERVER, "dbsize", 1, "1.0.0", "Counts the keys in the selected database.")
+                .complexity("O(1)")
+                .hints("request_policy:all_shards", "response_policy:agg_sum")
+                .flags(READONLY, FAST)
+                .categories(Category.KEYSPACE)
+                .runs(in -> in.reply().integer(in.database().size())));
+        table.add(define(CommandGroup.SERVER, "flushdb", -1, "1.0.0", "Deletes all keys of the database.")
+                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .complexity("O(N)")
+                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                .flags(WRITE, FREES_MEMORY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .runs(AdminCommands::flushDb));
+        table.add(define(CommandGroup.SERVER, "flushall", -1, "1.0.0", "Deletes all keys of all databases.")
+                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .complexity("O(N)")
+                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                .flags(WRITE, FREES_MEMORY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .runs(AdminCommands::flushAll));
+        table.add(define(CommandGroup.SERVER, "swapdb", 3, "4.0.0", "Exchanges the contents of two databases.")
+                .arguments("index1:integer index2:integer")
+                .complexity("O(N)")
+                .flags(WRITE, FAST)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .runs(AdminCommands::swapDb));
+        table.add(define(CommandGroup.SERVER, "time", 1, "2.6.0", "Returns the server's Unix time in seconds and microseconds.")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(LOADING, STALE, FAST)
+                .runs(AdminCommands::time));
+        table.add(define(CommandGroup.SERVER, "save", 1, "1.0.0", "Writes an RDB file, blocking all clients until it is done.")
+                .complexity("O(N)")
+                .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
+                .runs(in -> {
+                    in.node().snapshots().saveNow();
+                    in.reply().ok();
+                }));
+        table.add(define(CommandGroup.SERVER, "bgsave", -1, "1.0.0", "Writes an RDB file in the background.")
+                .arguments("[SCHEDULE@3.2.2]")
+                .complexity("O(1)")
+                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                .runs(AdminCommands::bgSave));
+        table.add(define(CommandGroup.SERVER, "bgrewriteaof", 1, "1.0.0", "Starts an AOF rewrite in the background.")
+                .complexity("O(1)")
+                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
+        table.add(define(CommandGroup.SERVER, "lastsave", 1, "1.0.0", "Returns the Unix time at which an RDB save last succeeded.")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(LOADING, STALE, FAST)
+                .categories(Category.ADMIN, Category.DANGEROUS)
+                .runs(in -> in.reply().integer(in.node().snapshots().lastSaveSeconds())));
+        table.add(define(CommandGroup.SERVER, "shutdown", -1, "1.0.0", "Stops the server.")
+                .arguments("[nosave_save(NOSAVE|SAVE)] [NOW@7.0.0] [FORCE@7.0.0] [ABORT@7.0.0]")
+                .complexity("O(N)")
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
+                .runs(AdminCommands::shutdown));
+        table.add(define(CommandGroup.SERVER, "monitor", 1, "1.0.0", "Shows every command that the server runs.")
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE)
+                .runs(AdminCommands::monitor));
+        ClusterCommands.register(table);
+        ConfigCommands.register(table);
+        CommandCommands.register(table);
+        SlowLogCommands.register(table);
+        LatencyCommands.register(table);
+        LolwutCommand.register(table);
+        MemoryCommands.register(table);
+        ModuleCommands.register(table);
+        DebugCommands.register(table);
+    }
+
+    private static void info(Invocation in) {
+        List<String> sections = new ArrayList<>();
+        for (int i = 1; i < in.count(); i++) {
+            sections.add(Ascii.lowerCase(in.text(i)));
+        }
+        in.reply().verbatim("txt", in.node().control().info(sections));
+    }
+
+    /// Validates SYNC or ASYNC. Both behave alike: keys disappear at once and their memory is freed incrementally.
+    private static void requireFlushMode(Invocation in) {
+        if (in.count() > 2 || (in.count() == 2 && !in.is(1, "async") && !in.is(1, "sync"))) {
+            throw ErrorReply.syntax();
+        }
+    }
+
+    private static void flushDb(Invocation in) {
+        requireFlushMode(in);
+        in.node().watches().replaced(in.database(), null, in.nowMillis());
+        in.node().invalidations().allChanged();
+        in.changed(in.node().keyspace().clear(in.database()));
+        // Propagate even if the database was empty: replicas may have keys that this node lacks.
+        in.propagateAnyway();
+        in.reply().ok();
+    }
+
+    private static void flushAll(Invocation in) {
+        requireFlushMode(in);
+        for (Database database : in.node().keyspace().databases()) {
+            in.node().watches().replaced(database, null, in.nowMillis());
+        }
+        in.node().invalidations().allChanged();
+        in.changed(in.node().keyspace().clear());
+        in.node().snapshots().allRemoved();
+        in.propagateAnyway();
+        in.reply().ok();
+    }
+
+    private static void swapDb(Invocation in) {
+        Database first = database(in, 1, "ERR invalid first DB index");
+        Database second = database(in, 2, "ERR invalid second DB index");
+        in.node().watches().replaced(first, second, in.nowMillis());
+        in.node().watches().replaced(second, first, in.nowMillis());
+        in.node().keyspace().swap(first.index(), second.index());
+        in.changed();
+        in.reply().ok();
+    }
+
+    private static Database database(Invocation in, int index, String complaint) {
+        long number = in.whole(index, Integer.MIN_VALUE, Integer.MAX_VALUE, complaint);
+        if (number < 0 || number >= in.node().keyspace().databaseCount()) {
+            throw new ErrorReply("ERR DB index is out of range");
+        }
+        return in.node().keyspace().database((int) number);
+    }
+
+    private static void time(Invocation in) {
+        long micros = in.node().control().unixMicros();
+        in.reply().array(2);
+        in.reply().bulk(micros / 1_000_000);
+        in.reply().bulk(micros % 1_000_000);
+    }
+
+    private static void bgSave(Invocation in) {
+        boolean schedule = in.count() == 2 && in.is(1, "schedule");
+        if (in.count() > 2 || (in.count() == 2 && !schedule)) {
+            throw ErrorReply.syntax();
+        }
+        in.reply().simple(in.node().snapshots().saveInBackground(schedule, in.isInTransaction()));
+    }
+
+    private static void monitor(Invocation in) {
+        if (in.isInTransaction()) {
+            throw new ErrorReply("ERR MONITOR isn't allowed for DENY BLOCKING client");
+        }
+        in.client().monitor(true);
+        in.reply().ok();
+    }
+
+    private static void shutdown(Invocation in) {
+        NodeControl.SaveOnExit save = NodeControl.SaveOnExit.BY_SAVE_POINTS;
+        boolean now = false;
+        boolean force = false;
+        for (int i = 1; i < in.count(); i++) {
+            if (in.is(i, "nosave") && save != NodeControl.SaveOnExit.ALWAYS) {
+                save = NodeControl.SaveOnExit.NEVER;
+            } else if (in.is(i, "save") && save != NodeControl.SaveOnExit.NEVER) {
+                save = NodeControl.SaveOnExit.ALWAYS;
+            } else if (in.is(i, "now")) {
+                now = true;
+            } else if (in.is(i, "force")) {
+                force = true;
+            } else if (in.is(i, "abort") && in.count() == 2) {
+                abortShutdown(in);
+                return;
+            } else {
+                throw ErrorReply.syntax();
+            }
+        }
+        if (in.node().scripts().isBusy()) {
+            if (save != NodeControl.SaveOnExit.NEVER) {
+                throw in.node().scripts().busy();
+            }
+            if (in.node().membership().isMember() && in.node().scripts().abortThenShutDown()) {
+                in.client().block(new BlockReason.ForShutdown());
+                return;
+            }
+            in.node().scripts().endForShutdown();
+        } else if (in.node().membership().isMember()) {
+            // A replica set member ignores NOW and NOSAVE. A master that exits without handing over to a replica loses
+            // writes, and a node that exits without saving cannot prove that it kept the writes that it acknowledged.
+            save = NodeControl.SaveOnExit.ALWAYS;
+            now = false;
+        }
+        in.node().control().shutdown(save, now, force);
+        in.client().block(new BlockReason.ForShutdown());
+    }
+
+    private static void abortShutdown(Invocation in) {
+        if (!in.node().control().abortShutdown()) {
+            throw new ErrorReply("ERR No shutdown in progress.");
+        }
+        in.reply().ok();
+    }
+}

@@ -1,0 +1,19 @@
+/// Server administration commands: INFO, CONFIG, saving, flushing and debugging.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [AdminCommands] | INFO, SAVE, FLUSHALL, SHUTDOWN and similar; registers the rest of the family |
+/// | `ConfigCommands` | CONFIG |
+/// | `CommandCommands`, `CommandReplies` | COMMAND; formats its reply for one command |
+/// | `KeySpecReplies` | formats key specs for COMMAND INFO |
+/// | `DebugCommands`, `DebugProtocol` | DEBUG; sample replies of each RESP type |
+/// | `MemberDebug` | restricts DEBUG on a replica set member |
+/// | `MemoryCommands`, `MemoryStats`, `MemoryDoctor` | MEMORY; MEMORY STATS; MEMORY DOCTOR |
+/// | `LatencyCommands`, `LatencyGraph`, `LatencyDoctor` | LATENCY; LATENCY GRAPH; LATENCY DOCTOR |
+/// | `SlowLogCommands` | SLOWLOG |
+/// | `ClusterCommands`, `ModuleCommands` | stubs for CLUSTER and MODULE, which are not supported |
+/// | `LolwutCommand` | LOLWUT |
+@NullMarked
+package io.redisreplicaset.datanode.command.family.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,413 @@
+package io.redisreplicaset.datanode.command.family.connection;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FOR_TEST_SCRIPTS;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STEERS;
+
+import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientLine;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.Tracking;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The CLIENT command: lists, names, kills and pauses clients.
+final class ClientCommands {
+    /// Client names are limited because they are on the heap, and outlive the connection in the slow log and ACL log.
+    private static final int MAX_NAME_CHARACTERS = 1024;
+
+    /// The longest CLIENT PAUSE on a replica set member, because it stalls a master's clients or a replica's acks.
+    private static final long MAX_MEMBER_PAUSE_MILLIS = 60_000;
+
+    private ClientCommands() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.CONNECTION, "client", -2, "2.4.0", "Inspects and manages client connections.")
+                .sub(
+                        named("caching", 3, "6.0.0", "Turns key tracking on or off for the next command.")
+                                .arguments("mode(YES|NO)")
+                                .help("(YES|NO)")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::caching)
+                .sub(
+                        named("getredir", 2, "6.0.0", "Returns the id of the client that receives this connection's invalidations.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        in -> in.reply().integer(Tracking.redirectOf(in.client().tracking())))
+                .sub(
+                        named("getname", 2, "2.6.9", "Returns this connection's name.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::getName)
+                .sub(
+                        named("id", 2, "5.0.0", "Returns this connection's id.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        in -> in.reply().integer(in.client().id()))
+                .sub(
+                        named("info", 2, "6.2.0", "Returns this connection's line of CLIENT LIST.")
+                                .help("")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        in -> in.reply().verbatim("txt", line(in, in.client()) + "\n"))
+                .sub(
+                        named(
+                                        "kill",
+                                        -3,
+                                        "2.4.0",
+                                        "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR, USER, SKIPME.")
+                                .arguments("""
+                                filter('ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
+                                    [TYPE=normal_master_slave_pubsub(normal=normal:token|master=master:token@3.2.0|
+                                    slave=slave:token|replica=replica:token@5.0.0|pubsub=pubsub:token)@2.8.12]|
+                                    [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no'])...)
+                                """)
+                                .help("<ip:port>", "Closes the connection from an address.")
+                                .help("<option> <value> [<option> <value> [...]]")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::kill)
+                .sub(
+                        named("list", -2, "2.4.0", "Returns one line per connection, optionally filtered by TYPE or ID.")
+                                .arguments("""
+                                [TYPE=normal_master_replica_pubsub(normal=normal:token|master=master:token|
+                                    replica=replica:token|pubsub=pubsub:token)@5.0.0]
+                                [ID=id(client-id:integer...)@6.2.0]
+                                """)
+                                .help("[options ...]")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS, FOR_TEST_SCRIPTS),
+                        ClientCommands::list)
+                .sub(
+                        named("unpause", 2, "6.2.0", "Ends a CLIENT PAUSE early.")
+                                .help("")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::unpause)
+                .sub(
+                        named("pause", -3, "2.9.50", "Postpones all requests, or only writes, for a number of milliseconds.")
+                                .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
+                                .help("<timeout> [WRITE|ALL]")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::pause)
+                .sub(
+                        named("reply", 3, "3.2.0", "Turns replies to this connection on or off, or skips the next one.")
+                                .arguments("on_off_skip(ON|OFF|SKIP)")
+                                .help("(ON|OFF|SKIP)")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::reply)
+                .sub(
+                        named("setname", 3, "2.6.9", "Names this connection.")
+                                .arguments("connection-name")
+                                .help("<name>")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::setName)
+                .sub(
+                        named("unblock", -3, "5.0.0", "Wakes a client that is waiting in a blocking command.")
+                                .arguments("client-id:integer [timeout_error(TIMEOUT|ERROR)]")
+                                .help("<clientid> [TIMEOUT|ERROR]")
+                                .complexity("O(log N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::unblock)
+                .sub(
+                        named(
+                                        "tracking",
+                                        -3,
+                                        "6.0.0",
+                                        "Turns invalidation messages for client-side caching on or off.")
+                                .arguments("""
+                                status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST=BCAST:token]
+                                [OPTIN=OPTIN:token] [OPTOUT=OPTOUT:token] [NOLOOP=NOLOOP:token]
+                                """)
+                                .help(
+                                        "(ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]\n         [OPTIN] [OPTOUT] [NOLOOP]")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::tracking)
+                .sub(
+                        named("trackinginfo", 2, "6.2.0", "Returns this connection's CLIENT TRACKING options.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::info)
+                .sub(
+                        named(
+                                        "no-evict",
+                                        3,
+                                        "7.0.0",
+                                        "Sets whether this connection is exempt from client eviction.")
+                                .arguments("enabled(ON|OFF)")
+                                .help("(ON|OFF)")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::noEvict)
+                .sub(
+                        named("setinfo", 4, "2.4.0", "Records the name or version of the client library.")
+                                .help("(LIB-NAME|LIB-VER) <value>")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::setInfo)
+                .sub(
+                        named(
+                                        "no-touch",
+                                        3,
+                                        "2.4.0",
+                                        "Sets whether this connection's commands leave the LRU/LFU data of keys unchanged.")
+                                .help("(ON|OFF)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::noTouch)
+                .sub(HelpText.since("5.0.0").flags(STEERS), HelpText.OF_SUBCOMMANDS)
+                .container());
+    }
+
+    private static void getName(Invocation in) {
+        if (in.client().name().isEmpty()) {
+            in.reply().nil();
+        } else {
+            in.reply().bulk(in.client().name());
+        }
+    }
+
+    private static void setName(Invocation in) {
+        in.node().clients().name(in.client(), checkedName(in.text(2), "Client names"));
+        in.reply().ok();
+    }
+
+    /// @throws ErrorReply the name is too long, or CLIENT LIST could not show it unambiguously
+    static String checkedName(String name, String what) {
+        if (name.length() > MAX_NAME_CHARACTERS) {
+            throw new ErrorReply("ERR " + what + " cannot be longer than " + MAX_NAME_CHARACTERS + " characters.");
+        }
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) < '!' || name.charAt(i) > '~') {
+                throw new ErrorReply("ERR " + what + " cannot contain spaces, newlines or special characters.");
+            }
+        }
+        return name;
+    }
+
+    private static void setInfo(Invocation in) {
+        if (in.is(2, "lib-name")) {
+            in.node().clients().libraryName(in.client(), checkedName(in.text(3), "lib-name"));
+        } else if (in.is(2, "lib-ver")) {
+            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), "lib-ver"));
+        } else {
+            throw new ErrorReply("ERR Unrecognized option '" + in.text(2) + "'");
+        }
+        in.reply().ok();
+    }
+
+    private static void list(Invocation in) {
+        Predicate<Client> wanted = client -> true;
+        if (in.count() == 4 && in.is(2, "type")) {
+            wanted = ofType(in.text(3));
+        } else if (in.count() > 3 && in.is(2, "id")) {
+            List<Long> ids = new ArrayList<>();
+            for (int i = 3; i < in.count(); i++) {
+                ids.add(in.whole(i, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Invalid client ID"));
+            }
+            wanted = client -> ids.contains(client.id());
+        } else if (in.count() != 2) {
+            throw ErrorReply.syntax();
+        }
+        // Write each line directly to the reply, whose size is limited: thousands of lines take megabytes.
+        int mark = in.reply().length();
+        for (Client client : in.node().clients().all()) {
+            if (wanted.test(client)) {
+                in.reply().raw((line(in, client) + '\n').getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        in.reply().verbatimAt(mark, "txt");
+    }
+
+    private static String line(Invocation in, Client client) {
+        return ClientLine.of(client, in.nowMillis(), client.equals(in.client()) ? in.request() : null);
+    }
+
+    private static Predicate<Client> ofType(String type) {
+        return switch (Ascii.lowerCase(type)) {
+            case "normal" ->
+                client -> client.kind() == Client.Kind.NORMAL
+                        && client.subscriptions().count() == 0;
+            case "master" -> Client::isUpstream;
+            case "replica", "slave" -> Client::isReplica;
+            case "pubsub" ->
+                client -> client.kind() == Client.Kind.NORMAL
+                        && client.subscriptions().count() > 0;
+            default -> throw new ErrorReply("ERR Unknown client type '" + type + "'");
+        };
+    }
+
+    private static void kill(Invocation in) {
+        if (in.count() == 3) {
+            String address = in.text(2);
+            Predicate<Client> atAddress =
+                    client -> client.connection().remoteAddress().equals(address);
+            int killed = killAll(in, atAddress.and(client -> !isControlLink(client)), false);
+            if (killed == 0) {
+                throw new ErrorReply("ERR No such client");
+            }
+            in.reply().ok();
+            return;
+        }
+        // Internal connections can be killed only by id and from loopback. The `rrs local` tool does that to simulate a
+        // network partition.
+        boolean mayKillControlLink = in.is(2, "id") && in.client().connection().isLoopback();
+        Predicate<Client> wanted = client -> mayKillControlLink || !isControlLink(client);
+        boolean sparesMe = true;
+        for (int i = 2; i < in.count(); i += 2) {
+            if (i + 1 == in.count()) {
+                throw ErrorReply.syntax();
+            }
+            if (in.is(i, "skipme")) {
+                sparesMe = skipMe(in, i + 1);
+            } else {
+                wanted = wanted.and(filter(in, i));
+            }
+        }
+        in.reply().integer(killAll(in, wanted, sparesMe));
+    }
+
+    private static Predicate<Client> filter(Invocation in, int index) {
+        String value = in.text(index + 1);
+        return switch (Ascii.lowerCase(in.text(index))) {
+            case "id" -> {
+                long id = in.whole(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
+                yield client -> client.id() == id;
+            }
+            case "type" -> ofType(value);
+            case "addr" -> client -> client.connection().remoteAddress().equals(value);
+            case "laddr" -> client -> client.connection().localAddress().equals(value);
+            case "user" -> {
+                User user = in.node().access().users().find(RuleText.of(in.bytes(index + 1)));
+                if (user == null) {
+                    throw new ErrorReply("ERR No such user '" + value + "'");
+                }
+                yield client -> client.user() == user;
+            }
+            default -> throw ErrorReply.syntax();
+        };
+    }
+
+    private static boolean skipMe(Invocation in, int index) {
+        if (in.is(index, "yes")) {
+            return true;
+        }
+        if (in.is(index, "no")) {
+            return false;
+        }
+        throw ErrorReply.syntax();
+    }
+
+    private static int killAll(Invocation in, Predicate<Client> wanted, boolean sparesMe) {
+        int killed = 0;
+        for (Client client : List.copyOf(in.node().clients().all())) {
+            boolean isMe = client == in.client();
+            if (!wanted.test(client) || (isMe && sparesMe)) {
+                continue;
+            }
+            killed++;
+            if (isMe) {
+                client.closeAfterReply();
+            } else {
+                client.kill();
+            }
+        }
+        return killed;
+    }
+
+    /// Whether this is the operator's connection or another data node's heartbeat connection. CLIENT KILL skips
+    /// these, because closing them would make a healthy master look dead.
+    private static boolean isControlLink(Client client) {
+        return client.isControl() && client.kind() == Client.Kind.NORMAL;
+    }
+
+    private static void pause(Invocation in) {
+        if (in.count() > 4) {
+            throw ErrorReply.subcommandSyntax(in.text(1), "CLIENT");
+        }
+        boolean onlyWrites = in.count() == 4 && in.is(3, "write");
+        if (in.count() == 4 && !onlyWrites && !in.is(3, "all")) {
+            throw new ErrorReply("ERR CLIENT PAUSE mode must be WRITE or ALL");
+        }
+        long millis = in.timeoutMillis(2);
+        if (millis > MAX_MEMBER_PAUSE_MILLIS && in.node().membership().isMember()) {
+            in.node()
+                    .control()
+                    .log("CLIENT PAUSE of " + millis + " ms ends after " + MAX_MEMBER_PAUSE_MILLIS
+                            + " ms, the limit on a member of a set");
+            millis = MAX_MEMBER_PAUSE_MILLIS;
+        }
+        in.node().control().pauseClients(in.nowMillis() + millis, onlyWrites);
+        in.reply().ok();
+    }
+
+    private static void unpause(Invocation in) {
+        in.node().control().resumeClients();
+        in.reply().ok();
+    }
+
+    private static void reply(Invocation in) {
+        if (in.is(2, "on")) {
+            in.client().replyMode(Client.ReplyMode.ON);
+            in.reply().ok();
+        } else if (in.is(2, "off")) {
+            in.client().replyMode(Client.ReplyMode.OFF);
+        } else if (in.is(2, "skip")) {
+            if (in.client().replyMode() != Client.ReplyMode.OFF) {
+                in.client().replyMode(Client.ReplyMode.SKIP_NEXT);
+            }
+        } else {
+            throw ErrorReply.syntax();
+        }
+    }
+
+    private static void unblock(Invocation in) {
+        long id = in.whole(2);
+        if (in.count() > 4 || (in.count() == 4 && !in.is(3, "timeout") && !in.is(3, "error"))) {
+            throw new ErrorReply("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+        }
+        Client client = in.node().clients().find(id);
+        boolean isError = in.count() == 4 && in.is(3, "error");
+        in.reply().integer(client != null && in.node().control().unblock(client, isError) ? 1 : 0);
+    }
+
+    private static void noEvict(Invocation in) {
+        in.client().noEvict(isOn(in));
+        in.reply().ok();
+    }
+
+    private static void noTouch(Invocation in) {
+        in.client().noTouch(isOn(in));
+        in.reply().ok();
+    }
+
+    private static boolean isOn(Invocation in) {
+        if (!in.is(2, "on") && !in.is(2, "off")) {
+            throw ErrorReply.syntax();
+        }
+        return in.is(2, "on");
+    }
+}

@@ -1,0 +1,218 @@
+package io.redisreplicaset.datanode.command.family.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ASKING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
+import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// DUMP and RESTORE: serialize a value in a format that the same or any later Redis release accepts.
+final class DumpCommands {
+    private static final int PAYLOAD = 3;
+    private static final int MAX_FREQUENCY = 255;
+
+    private DumpCommands() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.GENERIC, "dump", 2, "2.6.0", "Serializes a key's value for RESTORE.")
+                .arguments("key")
+                .complexity("O(N*M)")
+                .hints("nondeterministic_output")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(DumpCommands::dump));
+        table.add(define(CommandGroup.GENERIC, "restore", -4, "2.6.0", "Sets a key from a DUMP payload.")
+                .arguments("""
+                        key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
+                        [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
+                        """)
+                .complexity("O(N*M*log(N))")
+                .flags(WRITE, DENYOOM)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .key(KeyUse.OVERWRITES)
+                .largeValue(PAYLOAD)
+                .runs(DumpCommands::restore));
+        table.add(define(CommandGroup.SERVER, "restore-asking", -4, "3.0.0", "The variant of RESTORE that Redis Cluster nodes send.")
+                .arguments("""
+                        key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
+                        [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
+                        """)
+                .complexity("O(N*M*log(N))")
+                .internal()
+                .flags(WRITE, DENYOOM, ASKING)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .key(KeyUse.OVERWRITES)
+                .largeValue(PAYLOAD)
+                .runs(DumpCommands::restore));
+    }
+
+    private static void dump(Invocation in) {
+        StoredKey key = in.lookupRead(1);
+        if (key == null) {
+            in.reply().nil();
+            return;
+        }
+
+        boolean packsStrings = in.node().settings().isOn(Directives.RDB_COMPRESSION);
+        PayloadReply.write(key, packsStrings, in.reply(), in.node().offHeapBuffers());
+    }
+
+    /// The RESTORE options after the payload.
+    ///
+    /// @param idleSeconds the IDLETIME option; negative if absent
+    /// @param frequency the FREQ option; negative if absent
+    private record Options(boolean replaces, boolean isAbsolute, long idleSeconds, long frequency) {
+        static Options parse(Invocation in) {
+            boolean replaces = false;
+            boolean isAbsolute = false;
+            long idleSeconds = -1;
+            long frequency = -1;
+            for (int i = PAYLOAD + 1; i < in.count(); i++) {
+                boolean hasNext = i + 1 < in.count();
+                if (in.is(i, "replace")) {
+                    replaces = true;
+                } else if (in.is(i, "absttl")) {
+                    isAbsolute = true;
+                } else if (in.is(i, "idletime") && hasNext && frequency < 0) {
+                    idleSeconds = in.whole(++i);
+                    if (idleSeconds < 0) {
+                        throw new ErrorReply("ERR Invalid IDLETIME value, must be >= 0");
+                    }
+                } else if (in.is(i, "freq") && hasNext && idleSeconds < 0) {
+                    frequency = in.whole(++i);
+                    if (frequency < 0 || frequency > MAX_FREQUENCY) {
+                        throw new ErrorReply("ERR Invalid FREQ value, must be >= 0 and <= 255");
+                    }
+                } else {
+                    throw ErrorReply.syntax();
+                }
+            }
+            return new Options(replaces, isAbsolute, idleSeconds, frequency);
+        }
+    }
+
+    private static void restore(Invocation in) {
+        Options options = Options.parse(in);
+        StoredKey before = in.lookupWrite(1);
+        if (before != null && !options.replaces) {
+            throw new ErrorReply("BUSYKEY Target key name already exists.");
+        }
+        long given = in.whole(2);
+        if (given < 0) {
+            throw new ErrorReply("ERR Invalid TTL value, must be >= 0");
+        }
+        RestoredValue value = read(in);
+        long end = options.isAbsolute ? given : given + in.nowMillis();
+        boolean isExpired = given > 0
+                && end <= in.nowMillis()
+                && !in.client().isUpstream()
+                && !in.node().replication().isReplica();
+        if (isExpired) {
+            value.discard();
+            if (before != null) {
+                deleteAsExpired(in, before);
+            }
+            in.reply().ok();
+            return;
+        }
+        put(value, given == 0 ? StoredKey.NO_EXPIRY : Math.max(0, end));
+        if (before != null) {
+            in.event(KeyspaceEvents.NEW_KEY, "new", 1); // REPLACE counts as creating a new key
+        }
+        // Find the restored key without expiry checks. A normal lookup would delete its expired hash fields, and
+        // replicas would receive those deletions before the RESTORE.
+        StoredKey stored = in.database().find(in.bytes(1));
+        if (stored != null) {
+            in.database().restoreAccessStats(stored, options.idleSeconds, (int) options.frequency);
+        }
+        in.event(KeyspaceEvents.GENERIC, "restore", 1);
+        in.changed();
+        if (given > 0 && !options.isAbsolute) {
+            propagateWithAbsTtl(in, end);
+        }
+        in.reply().ok();
+    }
+
+    private static RestoredValue read(Invocation in) {
+        ByteBuffer payload = in.request().view(PAYLOAD);
+        if (!hasValidFooter(in, payload)) {
+            throw new ErrorReply("ERR DUMP payload version or checksum are wrong");
+        }
+        in.node().stats().payloadsChecked++;
+        RestoredValue value = new RestoredValue(in);
+        boolean isGood = false;
+        String fault = "the collection is empty or has a duplicate element";
+        try {
+            DumpPayload.read(payload, maxElementBytes(in), value);
+            isGood = value.isValid();
+        } catch (RdbFormatException broken) {
+            fault = String.valueOf(broken.getMessage());
+        } finally {
+            if (!isGood) {
+                value.discard();
+            }
+        }
+        if (!isGood) {
+            // The client gets only a generic error, because the details would not help it.
+            in.node().control().logVerbose("RESTORE: integrity check failed: " + fault);
+            throw new ErrorReply("ERR Bad data format");
+        }
+        return value;
+    }
+
+    private static boolean hasValidFooter(Invocation in, ByteBuffer payload) {
+        if (in.node().control().skipsChecksums()) {
+            return DumpPayload.isOfKnownVersion(payload);
+        }
+        return in.client().isUpstream() ? DumpPayload.isValidForAnyVersion(payload) : DumpPayload.isValid(payload);
+    }
+
+    /// Limits restored elements to `proto-max-bulk-len`, as in other commands. The replication stream is exempt.
+    private static long maxElementBytes(Invocation in) {
+        return in.client().isUpstream() ? Long.MAX_VALUE : in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+    }
+
+    private static void put(RestoredValue value, long expireAt) {
+        try {
+            value.put(expireAt);
+        } catch (MemoryRefusedException refused) {
+            value.discard();
+            throw refused;
+        }
+    }
+
+    /// RESTORE with an expiry time in the past: just deletes the existing key.
+    private static void deleteAsExpired(Invocation in, StoredKey before) {
+        in.delete(1, before);
+        in.propagateInstead(Ascii.bytes("DEL"), in.bytes(1));
+    }
+
+    /// Propagates with ABSTTL, because a relative TTL would start later on a replica.
+    private static void propagateWithAbsTtl(Invocation in, long end) {
+        List<byte[]> options = new ArrayList<>();
+        for (int i = PAYLOAD + 1; i < in.count(); i++) {
+            options.add(in.bytes(i));
+        }
+        options.add(Ascii.bytes("ABSTTL"));
+        byte[][] head = {in.bytes(0), in.bytes(1), DecimalText.bytes(end)};
+        in.propagateAround(head, PAYLOAD, options.toArray(byte[][]::new));
+    }
+}

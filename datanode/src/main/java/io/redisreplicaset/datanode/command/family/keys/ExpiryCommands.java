@@ -1,0 +1,187 @@
+package io.redisreplicaset.datanode.command.family.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
+
+/// Key TTL commands: EXPIRE, TTL, PERSIST and their variants.
+final class ExpiryCommands {
+    private ExpiryCommands() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.GENERIC, "expire", -3, "1.0.0", "Sets a key's TTL in seconds.")
+                .arguments("key seconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.SECONDS)));
+        table.add(define(CommandGroup.GENERIC, "pexpire", -3, "2.6.0", "Sets a key's TTL in milliseconds.")
+                .arguments("key milliseconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.MILLIS)));
+        table.add(define(CommandGroup.GENERIC, "expireat", -3, "1.2.0", "Makes a key expire at a Unix time in seconds.")
+                .arguments("key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.UNIX_SECONDS)));
+        table.add(define(CommandGroup.GENERIC, "pexpireat", -3, "2.6.0", "Makes a key expire at a Unix time in milliseconds.")
+                .arguments("key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.UNIX_MILLIS)));
+        table.add(define(CommandGroup.GENERIC, "ttl", 2, "1.0.0", "Returns a key's remaining TTL in seconds.")
+                .arguments("key")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(ttlQuery((at, now) -> seconds(at - now))));
+        table.add(define(CommandGroup.GENERIC, "pttl", 2, "2.6.0", "Returns a key's remaining TTL in milliseconds.")
+                .arguments("key")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(ttlQuery((at, now) -> at - now)));
+        table.add(define(CommandGroup.GENERIC, "expiretime", 2, "7.0.0", "Returns the Unix time in seconds at which a key expires.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(ttlQuery((at, now) -> seconds(at))));
+        table.add(define(CommandGroup.GENERIC, "pexpiretime", 2, "7.0.0", "Returns the Unix time in milliseconds at which a key expires.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(ttlQuery((at, now) -> at)));
+        table.add(define(CommandGroup.GENERIC, "persist", 2, "2.2.0", "Removes a key's TTL.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(ExpiryCommands::persist));
+    }
+
+    private static CommandHandler expiring(ExpireTime unit) {
+        return in -> expire(in, unit);
+    }
+
+    @FunctionalInterface
+    private interface TimeView {
+        long of(long expireAtMillis, long nowMillis);
+    }
+
+    /// Rounds to the nearest second.
+    private static long seconds(long millis) {
+        return millis / 1000 + (millis % 1000 + 500) / 1000;
+    }
+
+    private static CommandHandler ttlQuery(TimeView view) {
+        return in -> {
+            StoredKey key = in.lookupNoTouch(1);
+            if (key == null) {
+                in.reply().integer(-2);
+            } else if (!key.hasExpiry()) {
+                in.reply().integer(-1);
+            } else {
+                in.reply().integer(Math.max(0, view.of(key.expireAtMillis(), in.nowMillis())));
+            }
+        };
+    }
+
+    /// The NX, XX, GT and LT options of EXPIRE, which make the new TTL conditional on the current one.
+    private record Conditions(boolean onlyIfNone, boolean onlyIfSome, boolean onlyLater, boolean onlyEarlier) {
+        static Conditions of(Invocation in) {
+            boolean nx = false;
+            boolean xx = false;
+            boolean gt = false;
+            boolean lt = false;
+            for (int i = 3; i < in.count(); i++) {
+                if (in.is(i, "nx")) {
+                    nx = true;
+                } else if (in.is(i, "xx")) {
+                    xx = true;
+                } else if (in.is(i, "gt")) {
+                    gt = true;
+                } else if (in.is(i, "lt")) {
+                    lt = true;
+                } else {
+                    throw new ErrorReply("ERR Unsupported option " + in.text(i));
+                }
+            }
+            if (nx && (xx || gt || lt)) {
+                throw new ErrorReply("ERR NX and XX, GT or LT options at the same time are not compatible");
+            }
+            if (gt && lt) {
+                throw new ErrorReply("ERR GT and LT options at the same time are not compatible");
+            }
+            return new Conditions(nx, xx, gt, lt);
+        }
+
+        /// For GT and LT, a key without a TTL counts as having an infinite one.
+        boolean allow(StoredKey key, long expireAt) {
+            if (!key.hasExpiry()) {
+                return !onlyIfSome && !onlyLater;
+            }
+            return !onlyIfNone
+                    && (!onlyLater || expireAt > key.expireAtMillis())
+                    && (!onlyEarlier || expireAt < key.expireAtMillis());
+        }
+    }
+
+    private static void expire(Invocation in, ExpireTime unit) {
+        Conditions conditions = Conditions.of(in);
+        long expireAt = unit.any(in, 2);
+        StoredKey key = in.lookupWrite(1);
+        if (key == null || !conditions.allow(key, expireAt)) {
+            in.reply().integer(0);
+            return;
+        }
+        // A replica never expires keys itself: it waits for the master's DEL.
+        if (expireAt <= in.nowMillis()
+                && !in.client().isUpstream()
+                && !in.node().replication().isReplica()) {
+            in.delete(1, key);
+            boolean lazily = in.node().settings().isOn(Directives.LAZY_EXPIRE);
+            in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
+        } else {
+            in.database().expireAt(key, expireAt);
+            in.changed();
+            in.touched(1);
+            in.event(KeyspaceEvents.GENERIC, "expire", 1);
+            in.propagateInstead(Ascii.bytes("PEXPIREAT"), in.bytes(1), DecimalText.bytes(expireAt));
+        }
+        in.reply().integer(1);
+    }
+
+    private static void persist(Invocation in) {
+        StoredKey key = in.lookupWrite(1);
+        if (key == null || !in.database().persist(key)) {
+            in.reply().integer(0);
+            return;
+        }
+        in.touched(1);
+        in.changed();
+        in.event(KeyspaceEvents.GENERIC, "persist", 1);
+        in.reply().integer(1);
+    }
+}

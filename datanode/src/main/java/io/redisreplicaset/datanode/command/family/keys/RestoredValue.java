@@ -1,0 +1,87 @@
+package io.redisreplicaset.datanode.command.family.keys;
+
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
+import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
+import io.redisreplicaset.datanode.persistence.rdb.RdbString;
+import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
+import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
+import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.StreamRestorer;
+import org.jspecify.annotations.Nullable;
+
+/// The value that RESTORE decodes. It is stored under its key only after it is fully validated.
+final class RestoredValue implements RdbVisitor {
+    private final Invocation in;
+    private byte @Nullable [] string;
+    private @Nullable ChunkedStringBuilder longString;
+    private @Nullable CollectionBuilder elements;
+    private @Nullable CollectionValue filled;
+
+    RestoredValue(Invocation in) {
+        this.in = in;
+    }
+
+    @Override
+    public void string(int database, RdbString key, RdbString value, long expireAtMillis) {
+        string = value.copy();
+    }
+
+    @Override
+    public Parts longString(int database, RdbString key, int length, long expireAtMillis) {
+        ChunkedStringBuilder arriving = in.database().strings().beginChunked(length);
+        longString = arriving;
+        return new Parts() {
+            @Override
+            public void next(RdbString part) {
+                arriving.add(part.array(), part.offset(), part.length());
+            }
+
+            @Override
+            public void end() {}
+        };
+    }
+
+    @Override
+    public Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
+        CollectionBuilder value =
+                CollectionBuilder.of(kind, in.node().keyspace().values());
+        elements = value;
+        filled = value.value();
+        return value;
+    }
+
+    @Override
+    public Stream stream(int database, RdbString key, long expireAtMillis) {
+        StreamRestorer filler = new StreamRestorer(in.node().keyspace().values());
+        filled = filler.stream();
+        return new StreamBuilder(filler, () -> 0, () -> {});
+    }
+
+    /// Whether the value is valid: a collection must be non-empty and have no duplicate members or fields.
+    boolean isValid() {
+        CollectionBuilder value = elements;
+        return value == null || (!value.hasDuplicates() && value.value().size() > 0);
+    }
+
+    /// Stores the value under the key in argument 1.
+    void put(long expireAt) {
+        if (filled != null) {
+            in.put(1, filled, expireAt);
+        } else if (longString != null) {
+            in.put(1, longString, expireAt);
+        } else if (string != null) {
+            in.set(1, string, 0, string.length, expireAt);
+        }
+    }
+
+    /// Frees the value without storing it.
+    void discard() {
+        if (filled != null) {
+            filled.discard();
+        }
+        if (longString != null) {
+            longString.discard();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.redisreplicaset.datanode.command.family.keys;
+
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.ScanOptions;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.GlobPattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// SCAN, KEYS and RANDOMKEY: commands that iterate over or sample the keyspace.
+final class ScanCommands {
+    /// The heap limit for one SCAN call, regardless of COUNT. The last cursor step may exceed it.
+    private static final int MAX_GATHERED_BYTES = 4 * 1024 * 1024;
+
+    /// The heap overhead per collected key, excluding its name.
+    private static final int KEY_BYTES = 32;
+
+    /// The number of attempts before RANDOMKEY gives up on finding an unexpired key.
+    private static final int MAX_ATTEMPTS = 100;
+
+    private ScanCommands() {}
+
+    static void scan(Invocation in) {
+        ScanOptions options = ScanOptions.parse(in, 1, true);
+        long cursor = options.cursor();
+        in.reply().array(2);
+        int mark = in.reply().length();
+        ScanBatch batch = new ScanBatch(in, options);
+        long stepsLeft = options.count() * ScanOptions.STEPS_FOR_EACH;
+        do {
+            cursor = in.database().scan(cursor, batch::add);
+        } while (cursor != 0 && --stepsLeft > 0 && batch.count < options.count() && batch.bytes < MAX_GATHERED_BYTES);
+        in.reply().insertArrayHeader(mark, batch.replied);
+        in.reply().bulkAt(mark, Ascii.bytes(Long.toUnsignedString(cursor)));
+        // On a master, this lookup deletes the expired keys.
+        batch.expired.forEach(in::lookupByName);
+    }
+
+    /// The keys visited by one SCAN call. Matching keys go directly into the reply, whose size is limited.
+    private static final class ScanBatch {
+        final Invocation in;
+        final ScanOptions options;
+        final List<byte[]> expired = new ArrayList<>();
+        int replied;
+        long count;
+        long bytes;
+
+        ScanBatch(Invocation in, ScanOptions options) {
+            this.in = in;
+            this.options = options;
+        }
+
+        void add(StoredKey key) {
+            count++;
+            // Commands from the replication stream still see expired keys.
+            if (key.isExpired(in.nowMillis()) && !in.client().isUpstream()) {
+                bytes += KEY_BYTES + key.length();
+                if (bytes < MAX_GATHERED_BYTES) {
+                    expired.add(key.bytes());
+                }
+            } else if (options.type() == null
+                    || Objects.equals(options.type(), key.encoding().type())) {
+                byte[] name = key.bytes();
+                if (options.matches(in, name)) {
+                    in.reply().bulk(name);
+                    replied++;
+                    bytes += KEY_BYTES + name.length;
+                }
+            }
+        }
+    }
+
+    /// Writes matching keys directly to the reply, and inserts the array header once the count is known.
+    static void keys(Invocation in) {
+        byte[] pattern = in.bytes(1);
+        int mark = in.reply().length();
+        int[] count = {0};
+        long cursor = 0;
+        do {
+            cursor = in.database().scan(cursor, key -> {
+                if (!key.isExpired(in.nowMillis())) {
+                    byte[] bytes = key.bytes();
+                    if (GlobPattern.matches(pattern, bytes, in::spend)) {
+                        in.reply().bulk(bytes);
+                        count[0]++;
+                    }
+                }
+            });
+        } while (cursor != 0);
+        in.reply().insertArrayHeader(mark, count[0]);
+    }
+
+    static void randomKey(Invocation in) {
+        for (int draw = 0; draw < MAX_ATTEMPTS; draw++) {
+            StoredKey drawn = in.database().random(ThreadLocalRandom.current());
+            if (drawn == null) {
+                break;
+            }
+            // On a master the lookup deletes an expired key, so each attempt leaves fewer of them.
+            byte[] key = drawn.bytes();
+            if (in.lookupByName(key) != null) {
+                in.reply().bulk(key);
+                return;
+            }
+        }
+        in.reply().nil();
+    }
+}

@@ -1,0 +1,276 @@
+package io.redisreplicaset.datanode.command.family.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeySpec;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.text.FloatText;
+import io.redisreplicaset.datanode.value.CollectionValue;
+import io.redisreplicaset.datanode.value.ElementIterator;
+import io.redisreplicaset.datanode.value.ListValue;
+import io.redisreplicaset.datanode.value.SetValue;
+import io.redisreplicaset.datanode.value.SortedSetValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// SORT and SORT_RO: sort a list, set or sorted set, optionally looking up other keys with BY and GET.
+final class SortCommands {
+    /// The memory limit of one SORT. It copies the elements to the Java heap, which is much smaller than the data set.
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    /// The heap overhead per element, excluding its bytes and those of its weight.
+    private static final int ELEMENT_BYTES = 80;
+
+    /// An element and its sort key: a score, or text with ALPHA.
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Sorted(byte[] element, double score, byte @Nullable [] text) {}
+
+    private static final Comparator<Sorted> BY_SCORE =
+            Comparator.comparingDouble(Sorted::score).thenComparing(Sorted::element, Arrays::compareUnsigned);
+
+    private static final Comparator<Sorted> BY_TEXT =
+            Comparator.comparing(Sorted::text, Comparator.nullsFirst(Arrays::compareUnsigned));
+
+    private SortCommands() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.GENERIC, "sort", -2, "1.0.0", "Returns or stores the elements of a collection in sorted order.")
+                .arguments("""
+                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
+                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
+                        """)
+                .complexity("O(N+M*log(M))")
+                .flags(WRITE, DENYOOM)
+                .categories(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS)
+                .key(KeyUse.READS)
+                .keys(new KeySpec.ByPattern(KeyUse.READS))
+                .keys(new KeySpec.Unreported(
+                        new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES)))
+                .runs(in -> sort(in, true)));
+        table.add(define(CommandGroup.GENERIC, "sort_ro", -2, "7.0.0", "Returns the elements of a collection in sorted order.")
+                .arguments("""
+                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
+                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
+                        """)
+                .complexity("O(N+M*log(M))")
+                .flags(READONLY)
+                .categories(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS)
+                .key(KeyUse.READS)
+                .keys(new KeySpec.ByPattern(KeyUse.READS))
+                .runs(in -> sort(in, false)));
+    }
+
+    private static void sort(Invocation in, boolean mayStore) {
+        SortOptions options = SortOptions.parse(in, mayStore);
+        CollectionValue value = value(in);
+        List<byte[]> elements = value == null ? List.of() : chosen(in, options, value);
+        if (options.targetAt() == 0) {
+            int mark = in.reply().length();
+            int[] count = {0};
+            forEachOutput(in, options, elements, shown -> {
+                count[0]++;
+                if (shown == null) {
+                    in.reply().nil();
+                } else {
+                    in.reply().bulk(shown);
+                }
+            });
+            in.reply().insertArrayHeader(mark, count[0]);
+        } else {
+            store(in, options, elements);
+        }
+    }
+
+    private static @Nullable CollectionValue value(Invocation in) {
+        StoredKey key = in.lookupRead(1);
+        if (key == null) {
+            return null;
+        }
+        return switch (key.encoding().type()) {
+            case "list" -> in.list(key);
+            case "set" -> in.set(key);
+            default -> in.sortedSet(key);
+        };
+    }
+
+    /// The result elements, sorted and restricted by LIMIT.
+    private static List<byte[]> chosen(Invocation in, SortOptions options, CollectionValue value) {
+        long size = value.size();
+        long from = Math.min(options.from(), size);
+        long end = options.end(size);
+        if (!options.keepsOrder()) {
+            return sorted(in, options, value, options.isAlphabetic(), options.weight())
+                    .subList((int) from, (int) end);
+        }
+        return switch (value) {
+            case ListValue list -> inOrder(in, list, options.descends(), from, end);
+            case SortedSetValue set -> inOrder(in, set, options.descends(), from, end);
+            // BY without `*` skips sorting, but a set's iteration order differs between nodes. So sort a set anyway for
+            // STORE and in scripts, where replicas must get the same result.
+            default ->
+                (options.targetAt() == 0 && !in.isFromScript()
+                                ? all(in, value).elements
+                                : sorted(in, options, value, true, null))
+                        .subList((int) from, (int) end);
+        };
+    }
+
+    private static List<byte[]> inOrder(Invocation in, ListValue list, boolean descends, long from, long end) {
+        Gathered gathered = new Gathered(in);
+        long size = list.size();
+        list.forEach(descends ? size - end : from, descends ? size - from : end, (_, element) -> {
+            gathered.add(element);
+            return true;
+        });
+        if (descends) {
+            Collections.reverse(gathered.elements);
+        }
+        return gathered.elements;
+    }
+
+    private static List<byte[]> inOrder(Invocation in, SortedSetValue set, boolean descends, long from, long end) {
+        Gathered gathered = new Gathered(in);
+        if (descends) {
+            set.forEachBackwards(set.size() - from, set.size() - end, (member, _) -> gathered.add(member));
+        } else {
+            set.forEach(from, end, (member, _) -> gathered.add(member));
+        }
+        return gathered.elements;
+    }
+
+    private static Gathered all(Invocation in, CollectionValue value) {
+        Gathered gathered = new Gathered(in);
+        ElementIterator iterator = value.elements();
+        while (iterator.next()) {
+            gathered.add(iterator.element());
+        }
+        return gathered;
+    }
+
+    /// Collects elements on the heap, up to a size limit.
+    private static final class Gathered {
+        final List<byte[]> elements = new ArrayList<>();
+        private final long maxBytes;
+        private long bytes;
+
+        /// Sets the memory limit for one SORT. A client's SORT gets less when the heap is short. A SORT from
+        /// the master always gets the maximum, because a replica must not fail a write that the master has
+        /// executed.
+        Gathered(Invocation in) {
+            maxBytes = in.client().isUpstream()
+                    ? MAX_BYTES
+                    : Math.min(MAX_BYTES, in.node().heapBudgetBytes() / 2);
+        }
+
+        void add(byte[] element) {
+            elements.add(element);
+            count(element.length);
+        }
+
+        void count(int length) {
+            bytes += ELEMENT_BYTES + length;
+            if (bytes > maxBytes) {
+                throw new ErrorReply("ERR the value is too large to be sorted");
+            }
+        }
+    }
+
+    private static List<byte[]> sorted(
+            Invocation in,
+            SortOptions options,
+            CollectionValue value,
+            boolean isAlphabetic,
+            @Nullable SortPattern weight) {
+        Gathered gathered = all(in, value);
+        List<Sorted> all = new ArrayList<>(gathered.elements.size());
+        boolean areNumbers = true;
+        for (byte[] element : gathered.elements) {
+            byte[] text = weight == null ? element : weight.lookUp(in, element);
+            if (weight != null && text != null) {
+                gathered.count(text.length);
+            }
+            // A missing weight counts as 0.
+            double score = isAlphabetic || text == null ? 0 : score(text);
+            areNumbers &= !Double.isNaN(score);
+            all.add(new Sorted(element, score, isAlphabetic ? text : null));
+        }
+        if (!areNumbers) {
+            throw new ErrorReply("ERR One or more scores can't be converted into double");
+        }
+        Comparator<Sorted> order = isAlphabetic ? BY_TEXT : BY_SCORE;
+        if (isAlphabetic && value instanceof SetValue && options.targetAt() != 0) {
+            // Break ties by member, because a set's iteration order differs between replicas.
+            order = order.thenComparing(Sorted::element, Arrays::compareUnsigned);
+        }
+        all.sort(options.descends() ? order.reversed() : order);
+        List<byte[]> elements = new ArrayList<>(all.size());
+        all.forEach(one -> elements.add(one.element));
+        return elements;
+    }
+
+    /// Parses a number like C's `strtod`: skips leading whitespace, stops at a NUL, and treats empty text as 0.
+    private static double score(byte[] text) {
+        int end = 0;
+        while (end < text.length && text[end] != 0) {
+            end++;
+        }
+        int from = 0;
+        while (from < end && (text[from] == ' ' || (text[from] >= '\t' && text[from] <= '\r'))) {
+            from++;
+        }
+        if (end == 0) {
+            return 0;
+        }
+        double score = FloatText.parse(text, from, end - from) + 0.0;
+        return score != 0 && Math.abs(score) < Double.MIN_NORMAL ? Double.NaN : score; // subnormal: ERANGE in C
+    }
+
+    private static void forEachOutput(
+            Invocation in, SortOptions options, List<byte[]> elements, Consumer<byte @Nullable []> visitor) {
+        for (byte[] element : elements) {
+            if (options.getPatterns().isEmpty()) {
+                visitor.accept(element);
+            }
+            for (SortPattern pattern : options.getPatterns()) {
+                visitor.accept(pattern.lookUp(in, element));
+            }
+        }
+    }
+
+    private static void store(Invocation in, SortOptions options, List<byte[]> elements) {
+        ListValue result = ListValue.create(in.node().keyspace().values());
+        try {
+            byte[] nothing = {};
+            forEachOutput(in, options, elements, shown -> {
+                byte[] element = Objects.requireNonNullElse(shown, nothing);
+                result.requireRoom(element.length);
+                result.addLast(element);
+            });
+        } catch (MemoryRefusedException | ErrorReply refused) {
+            result.discard();
+            throw refused;
+        }
+        long size = result.size();
+        in.store(options.targetAt(), result, KeyspaceEvents.LIST, "sortstore");
+        in.changed(Math.max(0, size - 1)); // one change per element; store() counted the first
+        in.reply().integer(size);
+    }
+}

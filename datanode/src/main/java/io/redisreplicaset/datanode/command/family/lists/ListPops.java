@@ -1,0 +1,205 @@
+package io.redisreplicaset.datanode.command.family.lists;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.value.ListValue;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// LPOP, RPOP and LMPOP, and their blocking variants.
+final class ListPops {
+    private ListPops() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.LIST, "lpop", -2, "1.0.0", "Pops elements from the head of a list.")
+                .arguments("key [count:integer@6.2.0]")
+                .complexity("O(N)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(true)));
+        table.add(define(CommandGroup.LIST, "rpop", -2, "1.0.0", "Pops elements from the tail of a list.")
+                .arguments("key [count:integer@6.2.0]")
+                .complexity("O(N)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(false)));
+        table.add(define(CommandGroup.LIST, "blpop", -3, "2.0.0", "Pops the head of the first non-empty list, blocking while all are empty.")
+                .arguments("key... timeout:double")
+                .complexity("O(N)")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(true)));
+        table.add(define(CommandGroup.LIST, "brpop", -3, "2.0.0", "Pops the tail of the first non-empty list, blocking while all are empty.")
+                .arguments("key... timeout:double")
+                .complexity("O(N)")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(false)));
+        table.add(define(CommandGroup.LIST, "lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")
+                .arguments("numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
+                .complexity("O(N+M)")
+                .flags(WRITE, FREES_MEMORY)
+                .countedKeys(1, KeyUse.READS_AND_REMOVES)
+                .runs(in -> popFromFirst(in, 1, false)));
+        table.add(define(CommandGroup.LIST, "blmpop", -5, "7.0.0", "Like LMPOP, but blocks while all lists are empty.")
+                .arguments("timeout:double numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
+                .complexity("O(N+M)")
+                .flags(WRITE, BLOCKING, FREES_MEMORY)
+                .countedKeys(2, KeyUse.READS_AND_REMOVES)
+                .runs(in -> popFromFirst(in, 2, true)));
+    }
+
+    private static CommandHandler popping(boolean atHead) {
+        return in -> pop(in, atHead);
+    }
+
+    private static CommandHandler poppingOrWaiting(boolean atHead) {
+        return in -> popOrWait(in, atHead);
+    }
+
+    private static void pop(Invocation in, boolean atHead) {
+        if (in.count() > 3) {
+            throw ErrorReply.wrongArity(in.spec().name());
+        }
+        boolean wantsOne = in.count() == 2;
+        long count = wantsOne
+                ? 1
+                : in.whole(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text());
+        StoredKey key = in.lookupWrite(1);
+        ListValue list = in.list(key);
+        if (key == null || list == null) {
+            if (wantsOne) {
+                in.reply().nil();
+            } else {
+                in.reply().nilArray();
+            }
+        } else if (wantsOne) {
+            take(in, 1, key, list, atHead, 1, false);
+        } else if (count == 0) {
+            in.reply().array(0);
+        } else {
+            take(in, 1, key, list, atHead, count, true);
+        }
+    }
+
+    /// Pops elements from one end of a list and writes them to the reply.
+    private static void take(
+            Invocation in, int keyIndex, StoredKey key, ListValue list, boolean atHead, long max, boolean asArray) {
+        long size = list.size();
+        int count = (int) Math.min(max, size);
+        if (asArray) {
+            in.reply().array(count);
+        }
+        if (atHead) {
+            list.forEach(0, count, (_, element) -> {
+                in.reply().bulk(element);
+                return true;
+            });
+            list.remove(0, count);
+        } else {
+            long end = size - count;
+            list.forEachBackwards((index, element) -> {
+                in.reply().bulk(element);
+                return index > end;
+            });
+            list.remove(end, count);
+        }
+        in.event(KeyspaceEvents.LIST, atHead ? "lpop" : "rpop", keyIndex);
+        in.removeIfEmpty(keyIndex, key, list);
+        in.touched(keyIndex);
+        in.changed(count);
+    }
+
+    /// The list to pop from; null if the key is missing, or has another type when a blocked client retries.
+    static @Nullable ListValue listFor(Invocation in, @Nullable StoredKey key) {
+        boolean isOther =
+                key != null && in.hasWaited() && !key.encoding().type().equals("list");
+        return isOther ? null : in.list(key);
+    }
+
+    private static void popOrWait(Invocation in, boolean atHead) {
+        int timeoutAt = in.count() - 1;
+        long timeout = in.timeoutNanos(timeoutAt);
+        for (int i = 1; i < timeoutAt; i++) {
+            StoredKey key = in.shouldCheckKey(i) ? in.lookupWrite(i) : null;
+            ListValue list = listFor(in, key);
+            if (key != null && list != null) {
+                in.reply().array(2);
+                in.reply().bulk(in.bytes(i));
+                byte[] name = in.bytes(i);
+                take(in, i, key, list, atHead, 1, false);
+                in.propagateInstead(Ascii.bytes(atHead ? "LPOP" : "RPOP"), name);
+                return;
+            }
+        }
+        in.waitForKeys(1, timeoutAt - 1, timeout, true);
+    }
+
+    /// @param countAt the argument index of `numkeys`
+    /// @param waits true for BLMPOP, whose timeout comes first but is parsed last, as in Redis
+    private static void popFromFirst(Invocation in, int countAt, boolean waits) {
+        int keys = (int) in.whole(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
+        int whereAt = countAt + 1 + Math.min(keys, in.count());
+        if (whereAt >= in.count()) {
+            throw ErrorReply.syntax();
+        }
+        boolean atHead = isHead(in, whereAt);
+        long count = 1;
+        for (int i = whereAt + 1; i < in.count(); i += 2) {
+            if (!in.is(i, "count") || i + 1 == in.count() || i > whereAt + 1) {
+                throw ErrorReply.syntax();
+            }
+            count = in.whole(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+        }
+        long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
+        for (int i = countAt + 1; i < whereAt; i++) {
+            StoredKey key = in.shouldCheckKey(i) ? in.lookupWrite(i) : null;
+            ListValue list = listFor(in, key);
+            if (key != null && list != null) {
+                byte[] name = in.bytes(i);
+                long taken = Math.min(count, list.size());
+                in.reply().array(2);
+                in.reply().bulk(name);
+                take(in, i, key, list, atHead, count, true);
+                in.propagateInstead(Ascii.bytes(atHead ? "LPOP" : "RPOP"), name, DecimalText.bytes(taken));
+                return;
+            }
+        }
+        if (!waits) {
+            in.reply().nilArray();
+        } else {
+            in.waitForKeys(countAt + 1, whereAt - 1, timeoutNanos, true);
+        }
+    }
+
+    /// Parses LEFT (true) or RIGHT (false).
+    static boolean isHead(Invocation in, int index) {
+        if (in.is(index, "left")) {
+            return true;
+        }
+        if (in.is(index, "right")) {
+            return false;
+        }
+        throw ErrorReply.syntax();
+    }
+
+    /// Whether two arguments are the same.
+    static boolean areSame(Invocation in, int one, int other) {
+        return Arrays.equals(in.bytes(one), in.bytes(other));
+    }
+}

@@ -1,0 +1,266 @@
+package io.redisreplicaset.datanode.command.family.pubsub;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.PUBSUB;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
+
+import io.redisreplicaset.datanode.acl.Channels;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.PubSub;
+import io.redisreplicaset.datanode.command.client.Subscriptions;
+import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.GlobPattern;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants.
+public final class PubSubCommands {
+    /// The reserved channel on which a master announces, in the replication stream, the start of its epoch (like a
+    /// Raft term). Clients may not publish to it even on a standalone node, because a replica set member may
+    /// replicate from that node and would trust the message.
+    private static final byte[] EPOCH_CHANNEL = HistoryMarker.CHANNEL.getBytes(StandardCharsets.US_ASCII);
+
+    private PubSubCommands() {}
+
+    public static void register(CommandTable table) {
+        table.add(define(CommandGroup.PUBSUB, "subscribe", -2, "2.0.0", "Subscribes to channels.")
+                .arguments("channel...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.ALL)
+                .runs(PubSubCommands::subscribe));
+        table.add(define(CommandGroup.PUBSUB, "unsubscribe", -1, "2.0.0", "Unsubscribes from channels.")
+                .arguments("[channel...]")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .runs(PubSubCommands::unsubscribe));
+        table.add(define(CommandGroup.PUBSUB, "psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
+                .arguments("pattern(pattern:pattern)...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.PATTERNS)
+                .runs(PubSubCommands::subscribePatterns));
+        table.add(define(CommandGroup.PUBSUB, "punsubscribe", -1, "2.0.0", "Unsubscribes from channel patterns.")
+                .arguments("[pattern:pattern...]")
+                .complexity("O(N+M)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .runs(PubSubCommands::unsubscribePatterns));
+        table.add(define(CommandGroup.PUBSUB, "publish", 3, "2.0.0", "Sends a message to a channel.")
+                .arguments("channel message")
+                .complexity("O(N+M)")
+                .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
+                .channels(Channels.FIRST)
+                .runs(PubSubCommands::publish));
+        table.add(define(CommandGroup.PUBSUB, "ssubscribe", -2, "7.0.0", "Subscribes to shard channels.")
+                .arguments("shardchannel...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.ALL)
+                .keys(1, -1, KeyUse.NO_KEY)
+                .runs(PubSubCommands::subscribeShards));
+        table.add(define(CommandGroup.PUBSUB, "sunsubscribe", -1, "7.0.0", "Unsubscribes from shard channels.")
+                .arguments("[shardchannel...]")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .keys(1, -1, KeyUse.NO_KEY)
+                .runs(PubSubCommands::unsubscribeShards));
+        table.add(define(CommandGroup.PUBSUB, "spublish", 3, "7.0.0", "Sends a message to a shard channel.")
+                .arguments("shardchannel message")
+                .complexity("O(N)")
+                .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
+                .channels(Channels.FIRST)
+                .key(KeyUse.NO_KEY)
+                .runs(PubSubCommands::publishToShard));
+        table.add(define(CommandGroup.PUBSUB, "pubsub", -2, "2.8.0", "Inspects Pub/Sub subscriptions.")
+                .sub(
+                        named("channels", -2, "2.8.0", "Lists the channels that have subscribers.")
+                                .arguments("[pattern:pattern]")
+                                .help("[<pattern>]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> list(in, in.pubSub().allChannels()))
+                .sub(
+                        named("numpat", 2, "2.8.0", "Counts the patterns that have subscribers.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> in.reply().integer(in.pubSub().patternCount()))
+                .sub(
+                        named("numsub", -2, "2.8.0", "Counts the subscribers of each given channel.")
+                                .arguments("[channel...]")
+                                .help("[<channel> ...]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> count(in, in.pubSub()::subscribers))
+                .sub(
+                        named("shardchannels", -2, "7.0.0", "Lists the shard channels that have subscribers.")
+                                .arguments("[pattern:pattern]")
+                                .help("[<pattern>]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> list(in, in.pubSub().allShardChannels()))
+                .sub(
+                        named("shardnumsub", -2, "7.0.0", "Counts the subscribers of each given shard channel.")
+                                .arguments("[shardchannel...]")
+                                .help("[<shardchannel> ...]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> count(in, in.pubSub()::shardSubscribers))
+                .sub(HelpText.since("6.2.0"), HelpText.OF_SUBCOMMANDS)
+                .container());
+    }
+
+    private static void subscribe(Invocation in) {
+        for (int i = 1; i < in.count(); i++) {
+            KeyBytes channel = new KeyBytes(in.bytes(i));
+            in.pubSub().subscribe(in.client(), channel);
+            confirm(in, "subscribe", channel, subscriptionCount(in));
+        }
+    }
+
+    /// The count in a (P)SUBSCRIBE or (P)UNSUBSCRIBE confirmation: the client's channels plus its patterns.
+    private static int subscriptionCount(Invocation in) {
+        Subscriptions all = in.client().subscriptions();
+        return all.channels().size() + all.patterns().size();
+    }
+
+    private static void subscribePatterns(Invocation in) {
+        for (int i = 1; i < in.count(); i++) {
+            KeyBytes pattern = new KeyBytes(in.bytes(i));
+            in.pubSub().subscribePattern(in.client(), pattern);
+            confirm(in, "psubscribe", pattern, subscriptionCount(in));
+        }
+    }
+
+    private static void subscribeShards(Invocation in) {
+        if (in.isInTransaction()) {
+            throw new ErrorReply("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
+        }
+        for (int i = 1; i < in.count(); i++) {
+            KeyBytes channel = new KeyBytes(in.bytes(i));
+            in.pubSub().subscribeShard(in.client(), channel);
+            confirm(in, "ssubscribe", channel, shardSubscriptionCount(in));
+        }
+    }
+
+    private static int shardSubscriptionCount(Invocation in) {
+        return in.client().subscriptions().shardChannels().size();
+    }
+
+    @FunctionalInterface
+    private interface Removal {
+        boolean remove(Client client, KeyBytes name);
+    }
+
+    private static void unsubscribe(Invocation in) {
+        PubSub pubSub = in.pubSub();
+        Collection<KeyBytes> all = in.client().subscriptions().channels();
+        unsubscribe(in, "unsubscribe", all, pubSub::unsubscribe, PubSubCommands::subscriptionCount);
+    }
+
+    private static void unsubscribePatterns(Invocation in) {
+        PubSub pubSub = in.pubSub();
+        Collection<KeyBytes> all = in.client().subscriptions().patterns();
+        unsubscribe(in, "punsubscribe", all, pubSub::unsubscribePattern, PubSubCommands::subscriptionCount);
+    }
+
+    private static void unsubscribeShards(Invocation in) {
+        PubSub pubSub = in.pubSub();
+        Collection<KeyBytes> all = in.client().subscriptions().shardChannels();
+        unsubscribe(in, "sunsubscribe", all, pubSub::unsubscribeShard, PubSubCommands::shardSubscriptionCount);
+    }
+
+    /// @param left returns the client's remaining subscription count
+    private static void unsubscribe(
+            Invocation in, String verb, Collection<KeyBytes> all, Removal removal, ToIntFunction<Invocation> left) {
+        if (in.count() > 1) {
+            for (int i = 1; i < in.count(); i++) {
+                KeyBytes name = new KeyBytes(in.bytes(i));
+                removal.remove(in.client(), name);
+                confirm(in, verb, name, left.applyAsInt(in));
+            }
+            return;
+        }
+        if (all.isEmpty()) {
+            confirm(in, verb, null, left.applyAsInt(in));
+            return;
+        }
+        for (KeyBytes name : List.copyOf(all)) {
+            removal.remove(in.client(), name);
+            confirm(in, verb, name, left.applyAsInt(in));
+        }
+    }
+
+    private static void confirm(Invocation in, String verb, @Nullable KeyBytes name, int subscriptions) {
+        RespWriter push = new RespWriter(128);
+        push.protocol(in.client().protocol());
+        push.push(3);
+        push.bulk(verb);
+        if (name == null) {
+            push.nil();
+        } else {
+            push.bulk(name.bytes());
+        }
+        push.integer(subscriptions);
+        // Sent as a push, so the confirmation arrives even under CLIENT REPLY OFF.
+        in.client().deliver(push.buffer(), 0, push.length());
+    }
+
+    private static void publish(Invocation in) {
+        if (!in.client().isUpstream() && Arrays.equals(in.bytes(1), EPOCH_CHANNEL)) {
+            throw new ErrorReply("ERR Channel " + HistoryMarker.CHANNEL
+                    + " is reserved for the epoch markers of a replica set. Clients cannot publish to it");
+        }
+        int receivers = in.pubSub().publish(in.bytes(1), in.bytes(2));
+        in.propagateAnyway();
+        in.reply().integer(receivers);
+    }
+
+    private static void publishToShard(Invocation in) {
+        int receivers = in.pubSub().publishShard(in.bytes(1), in.bytes(2));
+        in.propagateAnyway();
+        in.reply().integer(receivers);
+    }
+
+    /// PUBSUB CHANNELS and SHARDCHANNELS: replies with all active channels, or those that match the pattern argument.
+    private static void list(Invocation in, Collection<KeyBytes> all) {
+        if (in.count() > 3) {
+            throw ErrorReply.subcommandSyntax(in.text(1), "PUBSUB");
+        }
+        Collection<KeyBytes> found = all;
+        if (in.count() == 3) {
+            byte[] pattern = in.bytes(2);
+            found = all.stream()
+                    .filter(channel -> GlobPattern.matches(pattern, channel.bytes(), in::spend))
+                    .toList();
+        }
+        in.reply().array(found.size());
+        found.forEach(channel -> in.reply().bulk(channel.bytes()));
+    }
+
+    private static void count(Invocation in, ToIntFunction<KeyBytes> subscribers) {
+        in.reply().array((in.count() - 2) * 2);
+        for (int i = 2; i < in.count(); i++) {
+            in.reply().bulk(in.bytes(i));
+            in.reply().integer(subscribers.applyAsInt(new KeyBytes(in.bytes(i))));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.redisreplicaset.datanode.command.family.shared;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+
+/// Converts the TTL and expiry arguments of SET, GETEX and the EXPIRE family to Unix milliseconds.
+public enum ExpireTime {
+    /// `EX`
+    SECONDS(1000, false),
+    /// `PX`
+    MILLIS(1, false),
+    /// `EXAT`
+    UNIX_SECONDS(1000, true),
+    /// `PXAT`
+    UNIX_MILLIS(1, true);
+
+    private final long unitMillis;
+    private final boolean isAbsolute;
+
+    ExpireTime(long unitMillis, boolean isAbsolute) {
+        this.unitMillis = unitMillis;
+        this.isAbsolute = isAbsolute;
+    }
+
+    /// Parses a time argument that must be positive, and returns the expiry time in Unix milliseconds.
+    ///
+    /// @throws ErrorReply if it is not a positive integer, or overflows in milliseconds
+    public long positive(Invocation in, int index) {
+        long given = in.whole(index);
+        if (given <= 0) {
+            throw ErrorReply.invalidExpire(in.spec().name());
+        }
+        return atMillis(in, given);
+    }
+
+    /// Parses a time argument that may be zero or negative, as in EXPIRE, and returns Unix milliseconds.
+    ///
+    /// @throws ErrorReply if it is not an integer, or overflows in milliseconds
+    public long any(Invocation in, int index) {
+        return atMillis(in, in.whole(index));
+    }
+
+    private long atMillis(Invocation in, long given) {
+        try {
+            long millis = Math.multiplyExact(given, unitMillis);
+            return isAbsolute ? millis : Math.addExact(millis, in.nowMillis());
+        } catch (ArithmeticException tooFar) {
+            throw ErrorReply.invalidExpire(in.spec().name());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.redisreplicaset.datanode.command.family.shared;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.GlobPattern;
+import org.jspecify.annotations.Nullable;
+
+/// The arguments of SCAN, HSCAN, SSCAN and ZSCAN.
+///
+/// @param count the approximate number of elements per call
+/// @param pattern the MATCH pattern; null for all
+/// @param type the TYPE filter; null for all
+public record ScanOptions(
+        long cursor,
+        long count,
+        @Nullable KeyBytes pattern,
+        @Nullable String type) {
+    /// One scan call takes at most COUNT times this many cursor steps, even if they find nothing.
+    public static final int STEPS_FOR_EACH = 10;
+
+    private static final int DEFAULT_COUNT = 10;
+
+    /// @param cursorAt the argument index of the cursor, which the options follow
+    /// @throws ErrorReply if the cursor or an option is invalid
+    public static ScanOptions parse(Invocation in, int cursorAt, boolean knowsTypes) {
+        long cursor = cursor(in.text(cursorAt));
+        long count = DEFAULT_COUNT;
+        KeyBytes pattern = null;
+        String type = null;
+        for (int i = cursorAt + 1; i < in.count(); i += 2) {
+            if (i + 1 == in.count()) {
+                throw ErrorReply.syntax();
+            }
+            if (in.is(i, "count")) {
+                count = in.whole(i + 1);
+                if (count < 1) {
+                    throw ErrorReply.syntax();
+                }
+            } else if (in.is(i, "match")) {
+                pattern = new KeyBytes(in.bytes(i + 1));
+            } else if (knowsTypes && in.is(i, "type")) {
+                type = Ascii.lowerCase(in.text(i + 1));
+            } else {
+                throw ErrorReply.syntax();
+            }
+        }
+        // Cap COUNT: no table holds more, and the step limit would overflow.
+        return new ScanOptions(cursor, Math.min(count, Integer.MAX_VALUE), pattern, type);
+    }
+
+    static long cursor(String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException notCursor) {
+            throw new ErrorReply("ERR invalid cursor");
+        }
+    }
+
+    public boolean matches(Invocation in, byte[] element) {
+        return pattern == null || GlobPattern.matches(pattern.bytes(), element, in::spend);
+    }
+}

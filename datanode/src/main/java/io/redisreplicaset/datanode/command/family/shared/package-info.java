@@ -1,0 +1,12 @@
+/// Argument parsing and logic that several command families share.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [HelpText] | the HELP subcommand |
+/// | [RandomElements], [ElementRemoval], [ElementScan] | random elements; HDEL, SREM and ZREM; HSCAN, SSCAN and ZSCAN |
+/// | [DiffOperands] | the sets that SDIFF and ZDIFF subtract |
+/// | [ExpireTime], [ScanOptions] | TTL and expiry arguments; options of the SCAN commands |
+@NullMarked
+package io.redisreplicaset.datanode.command.family.shared;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package io.redisreplicaset.datanode.command.family.streams;
+
+import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.value.ConsumerGroup;
+import io.redisreplicaset.datanode.value.ConsumerReader;
+import io.redisreplicaset.datanode.value.GroupReader;
+import io.redisreplicaset.datanode.value.PendingEntry;
+import io.redisreplicaset.datanode.value.StreamId;
+import io.redisreplicaset.datanode.value.StreamReader;
+import io.redisreplicaset.datanode.value.StreamValue;
+import org.jspecify.annotations.Nullable;
+
+/// Applies one command's changes to a consumer group, and propagates them as XCLAIM and XGROUP commands. The original
+/// command is not propagated, because its result depends on the clock and on what other consumers have read.
+final class ConsumerGroupChanges {
+    /// The maximum number of entries delivered at once. Each becomes a propagated XCLAIM, which stays on the heap until
+    /// the command ends. The consumer gets the rest with its next request.
+    static final int MAX_ENTRIES = 10_000;
+
+    /// The size of the XCLAIM that [#propagateClaim] propagates, excluding the key, group and consumer names.
+    private static final int XCLAIM_BYTES = 256;
+
+    private static final byte[] XCLAIM = Ascii.bytes("XCLAIM");
+    private static final byte[] XGROUP = Ascii.bytes("XGROUP");
+    private static final byte[] ZERO = Ascii.bytes("0");
+    private static final byte[] TIME = Ascii.bytes("TIME");
+    private static final byte[] RETRY_COUNT = Ascii.bytes("RETRYCOUNT");
+    private static final byte[] FORCE = Ascii.bytes("FORCE");
+    private static final byte[] JUST_ID = Ascii.bytes("JUSTID");
+    private static final byte[] LAST_ID = Ascii.bytes("LASTID");
+    private static final byte[] SET_ID = Ascii.bytes("SETID");
+    private static final byte[] ENTRIES_READ = Ascii.bytes("ENTRIESREAD");
+    private static final byte[] CREATE_CONSUMER = Ascii.bytes("CREATECONSUMER");
+
+    private final Invocation in;
+    private final int keyIndex;
+    private final byte[] key;
+    private final byte[] groupName;
+    final StreamValue stream;
+    final ConsumerGroup group;
+    private @Nullable ConsumerReader claimant;
+
+    ConsumerGroupChanges(Invocation in, int keyIndex, StreamValue stream, ConsumerGroup group) {
+        this.in = in;
+        this.keyIndex = keyIndex;
+        this.key = in.bytes(keyIndex);
+        this.groupName = group.name();
+        this.stream = stream;
+        this.group = group;
+    }
+
+    /// Returns the named consumer and updates its seen time, creating it if necessary.
+    ///
+    /// @param propagatesCreation whether to propagate XGROUP CREATECONSUMER, because no XCLAIM will create it on
+    ///     replicas
+    ConsumerReader consumer(byte[] name, boolean propagatesCreation) {
+        ConsumerReader present = group.consumer(name);
+        if (present != null) {
+            group.seen(present, in.nowMillis());
+            return present;
+        }
+        ConsumerReader added = group.addConsumer(name, in.nowMillis());
+        in.changed();
+        in.event(KeyspaceEvents.STREAM, "xgroup-createconsumer", keyIndex);
+        if (propagatesCreation) {
+            in.propagateInstead(XGROUP, CREATE_CONSUMER, key, groupName, name);
+        }
+        return added;
+    }
+
+    /// The consumer that XCLAIM or XAUTOCLAIM assigns entries to. Looked up lazily, so that it is created, or its
+    /// seen time updated, only if an entry is actually claimed.
+    private ConsumerReader claimant() {
+        ConsumerReader known = claimant;
+        if (known == null) {
+            known = consumer(in.bytes(3), false);
+            claimant = known;
+        }
+        return known;
+    }
+
+    /// Writes an entry to the reply and assigns it to the claiming consumer. If the reply is full, throws and leaves
+    /// the entry unclaimed.
+    ///
+    /// @param trailerBytes the space to reserve for the rest of the reply
+    void claim(StreamId id, long deliveredMillis, long deliveries, boolean wantsId, long trailerBytes) {
+        if (wantsId) {
+            EntryReply.id(in.reply(), id);
+        } else {
+            EntryReply.entry(in.reply(), stream, id);
+        }
+        in.reply().reserve(trailerBytes);
+        propagateClaim(group.assign(id, claimant(), deliveredMillis, deliveries));
+        in.changed();
+    }
+
+    /// Drops a pending entry whose stream entry has been deleted.
+    void dropPending(PendingEntry entry) {
+        propagateClaim(entry);
+        group.acknowledge(entry);
+        in.changed();
+    }
+
+    /// Advances the group's last delivered ID and entries-read counter to a newly delivered entry.
+    void advanceTo(StreamId id) {
+        if (!id.isAfter(group.lastId())) {
+            return;
+        }
+        StreamReader reader = stream.reader();
+        long read = group.read();
+        if (read != GroupReader.UNKNOWN && !reader.hasTombstonesFrom(id)) {
+            read++;
+        } else if (reader.added() != 0) {
+            read = reader.addedUpTo(id);
+        }
+        group.delivered(id, read);
+    }
+
+    /// The size of the XCLAIM propagated for one entry, given the length of the consumer's name.
+    long propagatedBytes(int consumerLength) {
+        return (long) XCLAIM_BYTES + key.length + groupName.length + consumerLength;
+    }
+
+    /// Whether the heap budget allows propagating one more claimed entry.
+    boolean mayClaimMore() {
+        return new HeapBudget(in).commandsOf(propagatedBytes(in.request().length(3))) > 0;
+    }
+
+    /// Propagates a pending entry's owner, delivery time and delivery count as an XCLAIM.
+    void propagateClaim(PendingEntry entry) {
+        in.propagateInstead(
+                XCLAIM,
+                key,
+                groupName,
+                entry.consumer().name(),
+                ZERO,
+                Ids.bytes(entry.id()),
+                TIME,
+                DecimalText.bytes(entry.deliveredMillis()),
+                RETRY_COUNT,
+                DecimalText.bytes(entry.deliveries()),
+                FORCE,
+                JUST_ID,
+                LAST_ID,
+                Ids.bytes(group.lastId()));
+    }
+
+    /// Propagates the group's last delivered ID as XGROUP SETID.
+    void propagateLastId() {
+        in.propagateInstead(
+                XGROUP,
+                SET_ID,
+                key,
+                groupName,
+                Ids.bytes(group.lastId()),
+                ENTRIES_READ,
+                DecimalText.bytes(group.read()));
+    }
+}

@@ -1,0 +1,191 @@
+package io.redisreplicaset.datanode.command.family.streams;
+
+import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.value.ConsumerReader;
+import io.redisreplicaset.datanode.value.PendingEntry;
+import io.redisreplicaset.datanode.value.StreamEntries;
+import io.redisreplicaset.datanode.value.StreamId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The entries that one XREADGROUP delivers. The whole reply is written first, and the group is updated afterwards: a
+/// group that advanced past an entry that did not fit the reply would never deliver it.
+final class Deliveries {
+    /// Reply space reserved for the RESP headers around the entries already written.
+    private static final int FRAME_BYTES = 64;
+
+    /// The entries of one stream that were written to the reply.
+    ///
+    /// @param after the ID after which the consumer rereads its pending entries; null for new entries (`>`)
+    private record Written(
+            ConsumerGroupChanges work, @Nullable StreamId after, long entries) {}
+
+    private final Invocation in;
+    private final ReadOptions options;
+    private final HeapBudget budget;
+    private final List<Written> written = new ArrayList<>();
+    private final Set<KeyBytes> keys = new HashSet<>();
+    private long newEntries;
+    private int streams;
+
+    Deliveries(Invocation in, ReadOptions options) {
+        this.in = in;
+        this.options = options;
+        this.budget = new HeapBudget(in);
+    }
+
+    /// The number of streams in the reply.
+    int streams() {
+        return streams;
+    }
+
+    /// Called before XREADGROUP reads each stream key. If the request names the same key twice, first commits the
+    /// deliveries so far to the group, so that the same entries are not delivered again.
+    void begin(int keyIndex) {
+        if (!keys.add(new KeyBytes(in.bytes(keyIndex)))) {
+            commit();
+        }
+    }
+
+    // ------------------------------------------------------------------ writing the reply
+
+    /// Writes as many of the group's undelivered entries as fit in the reply. The next request gets the rest.
+    void writeNew(ConsumerGroupChanges work, long max) {
+        RespWriter reply = in.reply();
+        int mark = reply.length();
+        int end = mark;
+        int count = 0;
+        StreamEntries entries = unread(work);
+        try {
+            while (count < max && entries.next()) {
+                EntryReply.entry(reply, entries);
+                reply.reserve(FRAME_BYTES);
+                end = reply.length();
+                count++;
+            }
+        } catch (RespOverflowException tooLarge) {
+            if (count == 0) {
+                throw tooLarge;
+            }
+            reply.truncate(end);
+        }
+        reply.insertArrayHeader(mark, count);
+        newEntries += count;
+        if (!options.needsNoAcknowledgement()) {
+            budget.takeChanges(count, count * propagatedSize(work));
+        }
+        add(new Written(work, null, count));
+    }
+
+    /// Writes the consumer's pending entries, including those since deleted from the stream.
+    ///
+    /// @param max the maximum number of entries; 0 for all
+    void writePending(ConsumerGroupChanges work, StreamId after, long max) {
+        RespWriter reply = in.reply();
+        int mark = reply.length();
+        int count = 0;
+        ConsumerReader consumer = work.group.consumer(consumerName());
+        PendingEntry entry = pendingAfter(work, consumer, after);
+        while (entry != null && (max == 0 || count < max)) {
+            StreamId id = entry.id();
+            if (!EntryReply.entry(reply, work.stream, id)) {
+                reply.array(2);
+                EntryReply.id(reply, id);
+                reply.nilArray();
+            }
+            count++;
+            entry = pendingAfter(work, consumer, id);
+        }
+        reply.insertArrayHeader(mark, count);
+        add(new Written(work, after, count));
+    }
+
+    private void add(Written entries) {
+        written.add(entries);
+        streams++;
+    }
+
+    private byte[] consumerName() {
+        return in.bytes(options.groupAt() + 1);
+    }
+
+    private static StreamEntries unread(ConsumerGroupChanges work) {
+        return work.stream.entries(work.group.lastId().next(), StreamId.LAST, false);
+    }
+
+    private static @Nullable PendingEntry pendingAfter(
+            ConsumerGroupChanges work, @Nullable ConsumerReader consumer, StreamId id) {
+        return consumer == null || id.equals(StreamId.LAST) ? null : work.group.pendingFrom(id.next(), consumer);
+    }
+
+    // ------------------------------------------------------------------ updating the group
+
+    /// Whether there is memory for this many more pending entries, in addition to those already in the reply.
+    boolean hasRoomFor(ConsumerGroupChanges work, long entries) {
+        return options.needsNoAcknowledgement() || work.group.hasRoomFor(newEntries + entries);
+    }
+
+    /// How many more entries XREADGROUP may deliver now. Each is propagated as an XCLAIM, which uses heap budget.
+    /// The consumer gets the rest with its next request.
+    ///
+    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if none fit and the reply is still empty, which the
+    ///     client would take to mean "no entries"
+    long maxEntries(ConsumerGroupChanges work) {
+        long max = options.needsNoAcknowledgement() ? Long.MAX_VALUE : budget.commandsOf(propagatedSize(work));
+        if (max == 0 && streams == 0) {
+            throw HeapBudget.tooManyChanges();
+        }
+        return Math.min(max, ConsumerGroupChanges.MAX_ENTRIES);
+    }
+
+    private long propagatedSize(ConsumerGroupChanges work) {
+        return work.propagatedBytes(in.request().length(options.groupAt() + 1));
+    }
+
+    /// Records the entries in the reply as delivered to the consumer.
+    void commit() {
+        for (Written entries : written) {
+            ConsumerGroupChanges work = entries.work;
+            ConsumerReader consumer = work.consumer(consumerName(), options.needsNoAcknowledgement());
+            if (entries.after == null) {
+                commitNew(work, consumer, entries.entries);
+            } else {
+                commitPending(work, consumer, entries.after, entries.entries);
+            }
+            in.changed();
+        }
+        written.clear();
+        newEntries = 0;
+    }
+
+    private void commitNew(ConsumerGroupChanges work, ConsumerReader consumer, long count) {
+        StreamEntries entries = unread(work);
+        for (long i = 0; i < count && entries.next(); i++) {
+            work.advanceTo(entries.id());
+            if (!options.needsNoAcknowledgement()) {
+                work.propagateClaim(work.group.assign(entries.id(), consumer, in.nowMillis(), 1));
+            }
+        }
+        if (options.needsNoAcknowledgement()) {
+            work.propagateLastId();
+        }
+    }
+
+    private void commitPending(ConsumerGroupChanges work, ConsumerReader consumer, StreamId after, long count) {
+        PendingEntry entry = pendingAfter(work, consumer, after);
+        for (long i = 0; i < count && entry != null; i++) {
+            StreamId id = entry.id();
+            if (work.stream.has(id)) {
+                work.group.assign(id, consumer, in.nowMillis(), entry.deliveries() + 1);
+            }
+            entry = pendingAfter(work, consumer, id);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.redisreplicaset.datanode.command.family.streams;
+
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeySpec;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// The arguments of XREAD and XREADGROUP.
+final class ReadOptions {
+    /// The timeout cap: effectively forever, but without overflow when added to the current time.
+    private static final long MAX_NANOS = Long.MAX_VALUE / 2;
+
+    private final Invocation in;
+    private final boolean isOfGroup;
+    private boolean blocks;
+    private long timeoutNanos;
+    private long max;
+    private boolean needsNoAcknowledgement;
+
+    /// The argument index of the group name, which the consumer name follows.
+    private int groupAt;
+
+    private int firstKey;
+    private int keys;
+
+    private ReadOptions(Invocation in, boolean isOfGroup) {
+        this.in = in;
+        this.isOfGroup = isOfGroup;
+    }
+
+    static ReadOptions parse(Invocation in, boolean isOfGroup) {
+        ReadOptions options = new ReadOptions(in, isOfGroup);
+        int at = 1;
+        while (at < in.count() && options.firstKey == 0) {
+            at = options.parse(at);
+        }
+        if (options.firstKey == 0) {
+            throw ErrorReply.syntax();
+        }
+        StreamCommands.require(!isOfGroup || options.groupAt != 0, "Missing GROUP option for XREADGROUP");
+        return options;
+    }
+
+    /// @return the argument index of the next option
+    private int parse(int at) {
+        int more = in.count() - at - 1;
+        if (more >= 1 && in.is(at, "block")) {
+            StreamCommands.require(
+                    !in.isFromScript(), in.text(0) + " command is not allowed with BLOCK option from scripts");
+            blocks = true;
+            timeoutNanos = Math.min(MAX_NANOS, TimeUnit.MILLISECONDS.toNanos(in.timeoutMillis(at + 1)));
+            return at + 2;
+        }
+        if (more >= 1 && in.is(at, "count")) {
+            max = Math.max(0, in.whole(at + 1));
+            return at + 2;
+        }
+        if (more >= 1 && in.is(at, "streams")) {
+            StreamCommands.require(
+                    more % 2 == 0,
+                    "Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+            firstKey = at + 1;
+            keys = more / 2;
+            return in.count();
+        }
+        if (more >= 2 && in.is(at, "group")) {
+            requireGroup("GROUP");
+            groupAt = at + 1;
+            return at + 3;
+        }
+        if (in.is(at, "noack")) {
+            requireGroup("NOACK");
+            needsNoAcknowledgement = true;
+            return at + 1;
+        }
+        throw ErrorReply.syntax();
+    }
+
+    private void requireGroup(String option) {
+        StreamCommands.require(
+                isOfGroup, "The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
+    }
+
+    boolean blocks() {
+        return blocks;
+    }
+
+    /// The BLOCK timeout; 0 means no timeout.
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    /// COUNT: the maximum number of entries per stream; 0 for all.
+    long max() {
+        return max;
+    }
+
+    boolean needsNoAcknowledgement() {
+        return needsNoAcknowledgement;
+    }
+
+    int groupAt() {
+        return groupAt;
+    }
+
+    int firstKey() {
+        return firstKey;
+    }
+
+    int keys() {
+        return keys;
+    }
+
+    /// The argument index of the ID that belongs to a key.
+    int idAt(int keyIndex) {
+        return keyIndex + keys;
+    }
+
+    /// The key spec of XREAD and XREADGROUP. To find STREAMS, it must list every option of [#parse(int)] that takes
+    /// arguments. As in Redis, XREADGROUP's keys count as read-only.
+    static KeySpec keySpec(int reportedFrom) {
+        return new KeySpec.HalfAfterOption(
+                "streams", reportedFrom, Map.of("block", 1, "count", 1, "group", 2), KeyUse.READS);
+    }
+}

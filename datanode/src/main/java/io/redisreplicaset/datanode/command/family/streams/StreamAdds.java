@@ -1,0 +1,131 @@
+package io.redisreplicaset.datanode.command.family.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.value.StreamId;
+import io.redisreplicaset.datanode.value.StreamTrim;
+import io.redisreplicaset.datanode.value.StreamValue;
+import org.jspecify.annotations.Nullable;
+
+/// XADD and XTRIM, which share their trimming options.
+final class StreamAdds {
+    /// The largest entry that a stream node can hold.
+    private static final long MAX_ENTRY_BYTES = 1 << 30;
+
+    private StreamAdds() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.STREAM, "xadd", -5, "5.0.0", "Adds an entry to a stream.")
+                .arguments("""
+                        key [NOMKSTREAM@6.2.0]
+                        [trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
+                            threshold [LIMIT=count:integer@6.2.0])]
+                        id_or_auto('*'=auto_id:token|'ID') field_value(field value)...
+                        """)
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(WRITE, DENYOOM, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(StreamAdds::add));
+        table.add(define(CommandGroup.STREAM, "xtrim", -4, "5.0.0", "Removes the oldest entries of a stream.")
+                .arguments("""
+                        key
+                        trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
+                            threshold [LIMIT=count:integer@6.2.0])
+                        """)
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
+                .flags(WRITE, FREES_MEMORY)
+                .key(KeyUse.REMOVES)
+                .runs(StreamAdds::trim));
+    }
+
+    private static void add(Invocation in) {
+        TrimOptions options = TrimOptions.parse(in, true);
+        int fieldsAt = options.idAt() + 1;
+        int strings = in.count() - fieldsAt;
+        if (options.idAt() == 0 || strings < 2 || strings % 2 == 1) {
+            throw ErrorReply.wrongArity("xadd");
+        }
+        StreamCommands.require(
+                options.generatesId() || options.id(StreamId.FIRST).isAfter(StreamId.FIRST),
+                "The ID specified in XADD must be greater than 0-0");
+        StreamValue present = in.stream(in.lookupWrite(1));
+        if (present == null && options.onlyIfExists()) {
+            in.reply().nil();
+            return;
+        }
+        StreamId id = nextId(options, present);
+        int[] fieldRanges = fieldRanges(in, fieldsAt);
+        StreamValue stream = present;
+        if (stream == null) {
+            stream = StreamValue.create(in.node().keyspace().values());
+            in.put(1, stream, StoredKey.NO_EXPIRY);
+        }
+        stream.add(id, in.request().buffer(), fieldRanges);
+        in.touched(1);
+        in.event(KeyspaceEvents.STREAM, "xadd", 1);
+        in.changed();
+        StreamTrim trim = options.trim();
+        if (trim != null && stream.trim(trim) > 0) {
+            in.event(KeyspaceEvents.STREAM, "xtrim", 1);
+        }
+        byte[] name = Ids.bytes(id);
+        if (options.generatesId() || options.isApproximate()) {
+            in.propagateInstead(options.toDeterministicCommand(options.generatesId() ? name : null, stream));
+        }
+        in.reply().bulk(name);
+    }
+
+    private static StreamId nextId(TrimOptions options, @Nullable StreamValue present) {
+        StreamId last = present == null ? StreamId.FIRST : present.reader().lastId();
+        StreamCommands.require(
+                !last.equals(StreamId.LAST), "The stream has exhausted the last possible ID, unable to add more items");
+        StreamId id = options.id(last);
+        StreamCommands.require(
+                id.isAfter(last), "The ID specified in XADD is equal or smaller than the target stream top item");
+        return id;
+    }
+
+    /// The (offset, length) pairs of the fields and values in the request buffer.
+    private static int[] fieldRanges(Invocation in, int first) {
+        Request request = in.request();
+        int[] fieldRanges = new int[2 * (in.count() - first)];
+        long bytes = 0;
+        for (int i = 0; i < fieldRanges.length; i += 2) {
+            fieldRanges[i] = request.offset(first + i / 2);
+            fieldRanges[i + 1] = request.length(first + i / 2);
+            bytes += fieldRanges[i + 1];
+        }
+        StreamCommands.require(bytes <= MAX_ENTRY_BYTES, "Elements are too large to be stored");
+        return fieldRanges;
+    }
+
+    private static void trim(Invocation in) {
+        TrimOptions options = TrimOptions.parse(in, false);
+        StreamTrim trim = options.trim();
+        StreamValue stream = in.stream(in.lookupWrite(1));
+        long gone = stream == null || trim == null ? 0 : stream.trim(trim);
+        if (stream != null && gone > 0) {
+            in.event(KeyspaceEvents.STREAM, "xtrim", 1);
+            in.touched(1);
+            in.changed(gone);
+            if (options.isApproximate()) {
+                in.propagateInstead(options.toDeterministicCommand(null, stream));
+            }
+        }
+        in.reply().integer(gone);
+    }
+}

@@ -1,0 +1,212 @@
+package io.redisreplicaset.datanode.command.family.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
+
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.value.ConsumerGroup;
+import io.redisreplicaset.datanode.value.ConsumerReader;
+import io.redisreplicaset.datanode.value.GroupReader;
+import io.redisreplicaset.datanode.value.PendingEntry;
+import io.redisreplicaset.datanode.value.StreamEntries;
+import io.redisreplicaset.datanode.value.StreamId;
+import io.redisreplicaset.datanode.value.StreamReader;
+import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.Iterator;
+
+/// XINFO: describes a stream, its consumer groups and their consumers.
+final class StreamInfo {
+    private static final long DEFAULT_COUNT = 10;
+
+    private StreamInfo() {}
+
+    static void register(CommandTable table) {
+        table.add(define(CommandGroup.STREAM, "xinfo", -2, "5.0.0", "Describes streams, consumer groups and consumers.")
+                .sub(
+                        named("consumers", 4, "5.0.0", "Describes the consumers of a group.")
+                                .arguments("key groupname")
+                                .help("<key> <groupname>")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(READONLY)
+                                .key(2, KeyUse.READS),
+                        StreamInfo::consumers)
+                .sub(
+                        named("groups", 3, "5.0.0", "Describes the consumer groups of a stream.")
+                                .arguments("key")
+                                .help("<key>")
+                                .complexity("O(1)")
+                                .flags(READONLY)
+                                .key(2, KeyUse.READS),
+                        StreamInfo::groups)
+                .sub(
+                        named("stream", -3, "5.0.0", "Describes a stream; FULL includes its entries, groups and consumers.")
+                                .arguments("key [FULL=full([COUNT=count:integer])]")
+                                .help(
+                                        "<key> [FULL [COUNT <count>]")
+                                .complexity("O(1)")
+                                .flags(READONLY)
+                                .key(2, KeyUse.READS),
+                        StreamInfo::stream)
+                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
+                .container());
+    }
+
+    private static StreamValue value(Invocation in) {
+        StreamValue stream = in.stream(in.lookupRead(2));
+        if (stream == null) {
+            throw ErrorReply.noSuchKey();
+        }
+        return stream;
+    }
+
+    private static void id(RespWriter reply, String name, StreamId id) {
+        reply.bulk(name);
+        EntryReply.id(reply, id);
+    }
+
+    private static void number(RespWriter reply, String name, long number) {
+        reply.bulk(name);
+        reply.integer(number);
+    }
+
+    private static void stream(Invocation in) {
+        StreamValue stream = value(in);
+        boolean isFull = in.count() > 3;
+        boolean hasCount = in.count() == 6;
+        if (isFull && ((in.count() != 4 && !hasCount) || !in.is(3, "full") || (hasCount && !in.is(4, "count")))) {
+            throw ErrorReply.subcommandSyntax(in.text(1), "XINFO");
+        }
+        long max = hasCount ? in.whole(5) : DEFAULT_COUNT;
+        RespWriter reply = in.reply();
+        StreamReader reader = stream.reader();
+        reply.map(isFull ? 9 : 10);
+        number(reply, "length", reader.length());
+        number(reply, "radix-tree-keys", reader.nodeCount());
+        number(reply, "radix-tree-nodes", RadixTreeShape.nodes(reader.nodes(), reader.nodeCount()));
+        id(reply, "last-generated-id", reader.lastId());
+        id(reply, "max-deleted-entry-id", reader.highestDeletedId());
+        number(reply, "entries-added", reader.added());
+        id(reply, "recorded-first-entry-id", reader.firstId());
+        if (isFull) {
+            full(reply, reader, max < 0 ? DEFAULT_COUNT : max);
+            return;
+        }
+        number(reply, "groups", reader.groupCount());
+        edge(reply, "first-entry", stream.entries(StreamId.FIRST, StreamId.LAST, false));
+        edge(reply, "last-entry", stream.entries(StreamId.FIRST, StreamId.LAST, true));
+    }
+
+    private static void edge(RespWriter reply, String name, StreamEntries entries) {
+        reply.bulk(name);
+        if (entries.next()) {
+            EntryReply.entry(reply, entries);
+        } else {
+            reply.nil();
+        }
+    }
+
+    /// @param max the limit on entries, and on pending entries per group and per consumer; 0 for all
+    private static void full(RespWriter reply, StreamReader stream, long max) {
+        reply.bulk("entries");
+        EntryReply.entries(reply, stream.entries(), max);
+        reply.bulk("groups");
+        reply.array((int) stream.groupCount());
+        stream.groups().forEachRemaining(group -> {
+            reply.map(7);
+            reply.bulk("name");
+            reply.bulk(group.name());
+            progress(reply, stream, group);
+            number(reply, "pel-count", group.pendingCount());
+            pending(reply, group.pending(), group.pendingCount(), max, true);
+            reply.bulk("consumers");
+            reply.array((int) group.consumerCount());
+            group.consumers().forEachRemaining(consumer -> consumer(reply, consumer, max));
+        });
+    }
+
+    private static void consumer(RespWriter reply, ConsumerReader consumer, long max) {
+        reply.map(4);
+        reply.bulk("name");
+        reply.bulk(consumer.name());
+        number(reply, "seen-time", consumer.seenMillis());
+        number(reply, "pel-count", consumer.pendingCount());
+        pending(reply, consumer.pending(), consumer.pendingCount(), max, false);
+    }
+
+    private static void pending(
+            RespWriter reply, Iterator<PendingEntry> entries, long count, long max, boolean namesConsumer) {
+        int shown = (int) (max == 0 ? count : Math.min(count, max));
+        reply.bulk("pending");
+        reply.array(shown);
+        for (int i = 0; i < shown; i++) {
+            PendingEntry entry = entries.next();
+            reply.array(namesConsumer ? 4 : 3);
+            EntryReply.id(reply, entry.id());
+            if (namesConsumer) {
+                reply.bulk(entry.consumer().name());
+            }
+            reply.integer(entry.deliveredMillis());
+            reply.integer(entry.deliveries());
+        }
+    }
+
+    /// Writes a group's `last-delivered-id`, `entries-read` and `lag`; the last two are null if unknown.
+    private static void progress(RespWriter reply, StreamReader stream, GroupReader group) {
+        id(reply, "last-delivered-id", group.lastId());
+        reply.bulk("entries-read");
+        if (group.read() == GroupReader.UNKNOWN) {
+            reply.nil();
+        } else {
+            reply.integer(group.read());
+        }
+        boolean isCounted = group.read() != GroupReader.UNKNOWN && !stream.hasTombstonesFrom(group.lastId());
+        long read = isCounted ? group.read() : stream.addedUpTo(group.lastId());
+        reply.bulk("lag");
+        if (stream.added() == 0) {
+            reply.integer(0);
+        } else if (read == GroupReader.UNKNOWN) {
+            reply.nil();
+        } else {
+            reply.integer(stream.added() - read); // negative if a client set a wrong ENTRIESREAD
+        }
+    }
+
+    private static void groups(Invocation in) {
+        StreamReader stream = value(in).reader();
+        RespWriter reply = in.reply();
+        reply.array((int) stream.groupCount());
+        stream.groups().forEachRemaining(group -> {
+            reply.map(6);
+            reply.bulk("name");
+            reply.bulk(group.name());
+            number(reply, "consumers", group.consumerCount());
+            number(reply, "pending", group.pendingCount());
+            progress(reply, stream, group);
+        });
+    }
+
+    private static void consumers(Invocation in) {
+        ConsumerGroup group = value(in).group(in.bytes(3));
+        if (group == null) {
+            throw new ErrorReply(
+                    "NOGROUP No such consumer group '" + in.text(3) + "' for key name '" + in.text(2) + "'");
+        }
+        RespWriter reply = in.reply();
+        reply.array((int) group.consumerCount());
+        group.consumers().forEachRemaining(consumer -> {
+            reply.map(3);
+            reply.bulk("name");
+            reply.bulk(consumer.name());
+            number(reply, "pending", consumer.pendingCount());
+            number(reply, "idle", Math.max(0, in.nowMillis() - consumer.seenMillis()));
+        });
+    }
+}

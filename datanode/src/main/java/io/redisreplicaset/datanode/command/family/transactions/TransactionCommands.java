@@ -1,0 +1,137 @@
+package io.redisreplicaset.datanode.command.family.transactions;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.EXECUTES;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.FRAMES_HISTORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.SKIP_SLOWLOG;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.TRANSACTION;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.notify.WatchTable;
+
+/// MULTI queues commands, and EXEC runs them unless a watched key has changed.
+public final class TransactionCommands {
+    private TransactionCommands() {}
+
+    public static void register(CommandTable table) {
+        table.add(define(CommandGroup.TRANSACTIONS, "multi", 1, "1.2.0", "Begins a transaction.")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
+                .runs(TransactionCommands::multi));
+        table.add(define(CommandGroup.TRANSACTIONS, "exec", 1, "1.2.0", "Runs the queued commands.")
+                .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, FRAMES_HISTORY)
+                .runs(TransactionCommands::exec));
+        table.add(define(CommandGroup.TRANSACTIONS, "discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
+                .complexity("O(N)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
+                .runs(TransactionCommands::discard));
+        table.add(define(CommandGroup.TRANSACTIONS, "watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
+                .arguments("key...")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION)
+                .keys(1, -1, KeyUse.INSPECTS)
+                .runs(TransactionCommands::watch));
+        table.add(define(CommandGroup.TRANSACTIONS, "unwatch", 1, "2.2.0", "Stops watching all keys.")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+                .runs(in -> {
+                    in.node().watches().unwatchAll(in.client());
+                    in.reply().ok();
+                }));
+    }
+
+    private static void multi(Invocation in) {
+        if (in.client().transaction() != null) {
+            throw new ErrorReply("ERR MULTI calls can not be nested");
+        }
+        in.client()
+                .transaction(
+                        in.client().isUpstream()
+                                ? new Transaction(Integer.MAX_VALUE, new QueryBufferBudget(Long.MAX_VALUE))
+                                : new Transaction(
+                                        Transaction.MAX_COMMANDS,
+                                        in.node().clients().queryBufferBudget()));
+        in.reply().ok();
+    }
+
+    private static void exec(Invocation in) {
+        Client client = in.client();
+        Transaction transaction = client.transaction();
+        if (transaction == null) {
+            throw new ErrorReply("ERR EXEC without MULTI");
+        }
+        // Take a reference to each queued request. `run` ends the client's transaction before it executes the commands,
+        // which would otherwise free their off-heap arguments.
+        transaction.commands().forEach(queued -> queued.request().retain());
+        try {
+            run(in, client, transaction);
+        } finally {
+            transaction.commands().forEach(queued -> queued.request().release());
+        }
+    }
+
+    private static void run(Invocation in, Client client, Transaction transaction) {
+        boolean isStale = client.watched().isTouched()
+                || WatchTable.hasExpired(client, in.node().keyspace()::database, in.nowMillis());
+        client.transaction(null);
+        in.node().watches().unwatchAll(client);
+        if (transaction.isAborted()) {
+            throw new ErrorReply("EXECABORT Transaction discarded because of previous errors.");
+        }
+        if (isStale) {
+            in.reply().nilArray();
+            return;
+        }
+        requireBudgetForWrites(in, transaction);
+        in.reply().array(transaction.commands().size());
+        in.node().control().runTransaction(in, transaction);
+    }
+
+    /// Checks the heap budget for all queued writes up front, so that the transaction is rejected whole instead of
+    /// failing midway.
+    private static void requireBudgetForWrites(Invocation in, Transaction transaction) {
+        HeapBudget budget = new HeapBudget(in);
+        for (Transaction.Queued queued : transaction.commands()) {
+            if (queued.spec().has(WRITE) || queued.spec().has(MAY_REPLICATE)) {
+                budget.takeChanges(1, queued.request().argumentBytes());
+            }
+        }
+    }
+
+    private static void discard(Invocation in) {
+        if (in.client().transaction() == null) {
+            throw new ErrorReply("ERR DISCARD without MULTI");
+        }
+        in.client().transaction(null);
+        in.node().watches().unwatchAll(in.client());
+        in.reply().ok();
+    }
+
+    private static void watch(Invocation in) {
+        if (in.client().transaction() != null) {
+            throw new ErrorReply("ERR WATCH inside MULTI is not allowed");
+        }
+        // If a watched key has already changed, EXEC will fail anyway, so no more keys need watching.
+        if (!in.client().watched().isTouched()) {
+            for (int i = 1; i < in.count(); i++) {
+                in.node().watches().watch(in.client(), in.database(), in.bytes(i), in.nowMillis());
+            }
+        }
+        in.reply().ok();
+    }
+}

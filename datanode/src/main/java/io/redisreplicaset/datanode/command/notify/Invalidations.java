@@ -1,0 +1,380 @@
+package io.redisreplicaset.datanode.command.notify;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Tracking;
+import io.redisreplicaset.datanode.command.client.Client;
+
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Sends invalidation messages for client-side caching (CLIENT TRACKING).
+///
+/// ```
+///   a client reads a key  ->  recorded in the tracking table
+///   the key changes       ->  its readers get one invalidation, after the command
+///                         ->  BCAST clients get one batch per prefix, at the end of the event-loop iteration
+/// ```
+/// Nothing is sent during a command, because it would corrupt a reply. If too many invalidations are pending, one null
+/// invalidation (all keys) replaces them. Main thread only.
+///
+/// @see <a href="https://redis.io/docs/latest/develop/reference/client-side-caching/">Client-side caching</a>
+public final class Invalidations {
+    private static final byte[] INVALIDATE = Ascii.bytes("invalidate");
+    private static final byte[] REDIRECT_BROKEN = Ascii.bytes("tracking-redir-broken");
+    private static final byte[] MESSAGE = Ascii.bytes("message");
+    private static final byte[] CHANNEL = Ascii.bytes("__redis__:invalidate");
+
+    /// Stands in for the id of the client that changed a key, if the server itself or several clients changed it.
+    static final long NO_CLIENT = 0;
+
+    /// The size limit for pending invalidations, applied separately to default and BCAST mode.
+    private static final long MAX_PENDING_BYTES = 1024 * 1024;
+
+    private static final int CHANGE_BYTES = 128;
+
+    /// [TrackingTable] may use 1/16 of the heap.
+    private static final int READ_KEYS_PART = 16;
+
+    /// @param key null for all keys
+    /// @param writer the id of the client that changed the key
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Change(@Nullable KeyBytes key, long[] readers, long writer) {}
+
+    private final ClientRegistry clients;
+    private final TrackingTable readKeys;
+    private final Map<KeyBytes, BroadcastTracking> prefixes = new TreeMap<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final RespWriter names = new RespWriter(256);
+    private final RespWriter message = new RespWriter(256);
+    private long pendingBytes;
+    private long broadcastBytes;
+
+    /// Whether the pending invalidations overflowed and were replaced by one for all keys.
+    private boolean hasOverflowed;
+
+    private int trackingClients;
+    private long writer = NO_CLIENT;
+
+    public Invalidations(ClientRegistry clients) {
+        this(clients, Runtime.getRuntime().maxMemory() / READ_KEYS_PART);
+    }
+
+    Invalidations(ClientRegistry clients, long maxBytes) {
+        this.clients = clients;
+        this.readKeys = new TrackingTable(maxBytes);
+    }
+
+    /// Applies `tracking-table-max-keys`; 0 means no key limit.
+    public void maxKeys(long value) {
+        readKeys.maxKeys(value == 0 ? Long.MAX_VALUE : value);
+        keepWithinLimit();
+    }
+
+    // ------------------------------------------------------------------ tracking clients
+
+    /// CLIENT TRACKING ON: replaces the client's tracking options, but keeps its existing prefixes.
+    ///
+    /// @throws ErrorReply if the new prefixes exceed the heap budget; nothing has changed
+    public void track(Client client, Tracking wanted, List<KeyBytes> itsPrefixes) {
+        Tracking before = client.tracking();
+        List<KeyBytes> added = itsPrefixes.stream()
+                .filter(prefix -> before == null || !before.prefixes().contains(prefix))
+                .toList();
+        keep(added);
+        if (before == null) {
+            trackingClients++;
+        } else {
+            wanted.prefixes().addAll(before.prefixes());
+            wanted.cachingFlag(before.hasCachingFlag());
+        }
+        wanted.prefixes().addAll(added);
+        wanted.prefixes().sort(null);
+        for (KeyBytes prefix : added) {
+            prefixes.computeIfAbsent(prefix, _ -> new BroadcastTracking()).add(client);
+        }
+        client.tracking(wanted);
+    }
+
+    private void keep(List<KeyBytes> added) {
+        QueryBufferBudget room = clients.queryBufferBudget();
+        int kept = 0;
+        try {
+            for (; kept < added.size(); kept++) {
+                room.keep(added.get(kept));
+            }
+        } catch (ErrorReply full) {
+            added.subList(0, kept).forEach(room::free);
+            throw full;
+        }
+    }
+
+    /// CLIENT TRACKING OFF; also called when a client disconnects.
+    public void stop(Client client) {
+        Tracking before = client.tracking();
+        if (before == null) {
+            return;
+        }
+        for (KeyBytes prefix : before.prefixes()) {
+            clients.queryBufferBudget().free(prefix);
+            prefixes.computeIfPresent(prefix, (_, listeners) -> listeners.remove(client) ? listeners : null);
+        }
+        client.tracking(null);
+        trackingClients--;
+        if (trackingClients == 0) {
+            readKeys.clear();
+            changes.clear();
+            pendingBytes = 0;
+            broadcastBytes = 0;
+            hasOverflowed = false;
+        }
+    }
+
+    // ------------------------------------------------------------------ events
+
+    /// Called before each command. Sends pending invalidations, so that they precede its reply.
+    public void beforeCommand(Client client) {
+        sendPending();
+        writer = client.id();
+    }
+
+    /// Records the keys of a read command in the tracking table.
+    public void recordRead(Client client, CommandSpec spec, Request request) {
+        Tracking tracking = client.tracking();
+        if (tracking != null && tracking.tracksReads()) {
+            spec.findKeys(request, i -> readKeys.add(new KeyBytes(request.bytes(i)), client.id()));
+            keepWithinLimit();
+        }
+    }
+
+    /// Called when the current command modifies or deletes a key.
+    void changed(byte[] key, int offset, int length) {
+        if (trackingClients > 0) {
+            changed(new KeyBytes(Arrays.copyOfRange(key, offset, offset + length)), writer);
+        }
+    }
+
+    /// Called when the server itself modifies or deletes a key.
+    void changedByNode(byte[] key) {
+        if (trackingClients > 0) {
+            changed(new KeyBytes(key), NO_CLIENT);
+        }
+    }
+
+    private void changed(KeyBytes key, long by) {
+        if (hasOverflowed) {
+            return;
+        }
+        prefixes.forEach((prefix, listeners) -> {
+            if (key.startsWith(prefix)) {
+                broadcastBytes += listeners.changed(key, by);
+            }
+        });
+        if (broadcastBytes > MAX_PENDING_BYTES) {
+            collapseToFlush();
+            return;
+        }
+        long[] readers = readKeys.remove(key);
+        if (readers != null) {
+            enqueue(new Change(key, readers, by));
+        }
+    }
+
+    private void enqueue(Change change) {
+        int nameBytes = change.key == null ? 0 : change.key.bytes().length;
+        pendingBytes += CHANGE_BYTES + nameBytes + (long) change.readers.length * Long.BYTES;
+        changes.add(change);
+        if (pendingBytes > MAX_PENDING_BYTES) {
+            collapseToFlush();
+        }
+    }
+
+    private void collapseToFlush() {
+        allChanged();
+        prefixes.values().forEach(BroadcastTracking::clearChanges);
+        broadcastBytes = 0;
+        hasOverflowed = true;
+    }
+
+    /// Invalidates all keys after any database is flushed or replaced, because tracking ignores the database number.
+    public void allChanged() {
+        if (trackingClients > 0) {
+            readKeys.clear();
+            changes.clear();
+            changes.add(new Change(null, new long[0], NO_CLIENT));
+            pendingBytes = 0;
+        }
+    }
+
+    /// Evicts keys over the tracking table's limit and invalidates them, so that clients drop their cached copies.
+    private void keepWithinLimit() {
+        for (TrackingTable.Read surplus = readKeys.removeSurplus();
+                surplus != null;
+                surplus = readKeys.removeSurplus()) {
+            enqueue(new Change(surplus.key(), surplus.readers(), NO_CLIENT));
+        }
+    }
+
+    /// Called after a command has written its reply.
+    public void afterCommand(Client client, @Nullable CommandSpec spec) {
+        sendPending();
+        writer = NO_CLIENT;
+        Tracking tracking = client.tracking();
+        if (tracking != null && client.transaction() == null) {
+            boolean isAboutClients = spec != null && spec.name().startsWith("client");
+            tracking.cachingFlag(tracking.hasCachingFlag() && isAboutClients);
+        }
+    }
+
+    /// Sends all pending invalidations, including BCAST batches, at the end of the event-loop iteration.
+    public void endOfIteration() {
+        if (trackingClients > 0) {
+            sendPending();
+            prefixes.values().forEach(this::sendBroadcast);
+            broadcastBytes = 0;
+        }
+    }
+
+    // ------------------------------------------------------------------ sending
+
+    private void sendPending() {
+        if (changes.isEmpty()) {
+            return;
+        }
+        List<Change> present = List.copyOf(changes);
+        changes.clear();
+        pendingBytes = 0;
+        hasOverflowed = false;
+        for (Change change : present) {
+            if (change.key == null) {
+                clients.all().forEach(client -> sendInvalidation(client, null));
+            } else {
+                sendToReaders(change, encoded(List.of(change.key)));
+            }
+        }
+    }
+
+    private void sendToReaders(Change change, RespWriter key) {
+        for (long id : change.readers) {
+            Client reader = clients.find(id);
+            Tracking tracking = reader == null ? null : reader.tracking();
+            if (reader != null
+                    && tracking != null
+                    && !tracking.isBroadcast()
+                    && !(tracking.skipsOwnChanges() && id == change.writer)) {
+                sendInvalidation(reader, key);
+            }
+        }
+    }
+
+    private void sendBroadcast(BroadcastTracking listeners) {
+        if (listeners.changed().isEmpty()) {
+            return;
+        }
+        RespWriter all = encoded(listeners.changed());
+        for (Client client : listeners.clients()) {
+            if (!skipsOwnChanges(client)) {
+                sendInvalidation(client, all);
+            }
+        }
+        for (Client client : listeners.clients()) {
+            if (skipsOwnChanges(client)) {
+                List<KeyBytes> changedKeys = listeners.changedByOthers(client);
+                if (!changedKeys.isEmpty()) {
+                    sendInvalidation(client, encoded(changedKeys));
+                }
+            }
+        }
+        listeners.clearChanges();
+    }
+
+    private static boolean skipsOwnChanges(Client client) {
+        Tracking tracking = client.tracking();
+        return tracking != null && tracking.skipsOwnChanges();
+    }
+
+    /// Encodes keys as an array, identical in RESP2 and RESP3. The result is valid until the next call.
+    private RespWriter encoded(Collection<KeyBytes> changed) {
+        names.clear();
+        names.array(changed.size());
+        changed.forEach(key -> names.bulk(key.bytes()));
+        return names;
+    }
+
+    /// @param changed the invalidated keys as an encoded RESP array; null to invalidate all keys
+    private void sendInvalidation(Client client, @Nullable RespWriter changed) {
+        Tracking tracking = client.tracking();
+        if (tracking == null) {
+            return;
+        }
+        boolean isRedirected = tracking.redirect() != 0;
+        Client target = isRedirected ? clients.find(tracking.redirect()) : client;
+        if (target == null) {
+            tracking.redirectIsBroken();
+            sendRedirectBroken(client, tracking.redirect());
+            return;
+        }
+        message.clear();
+        message.protocol(target.protocol());
+        if (target.protocol() > 2) {
+            message.push(2);
+            message.bulk(INVALIDATE);
+        } else if (isRedirected && target.subscriptions().count() > 0) {
+            message.array(3);
+            message.bulk(MESSAGE);
+            message.bulk(CHANNEL);
+        } else {
+            return; // this RESP2 client cannot receive pushes
+        }
+        if (changed == null) {
+            message.nil();
+        } else {
+            message.raw(changed.buffer(), 0, changed.length());
+        }
+        target.announce(message.buffer(), 0, message.length());
+    }
+
+    /// Whether the client subscribes to `__redis__:invalidate`, and so is or may become a REDIRECT target.
+    public static boolean isSubscriber(Client client) {
+        return client.subscriptions().channels().contains(new KeyBytes(CHANNEL));
+    }
+
+    private void sendRedirectBroken(Client client, long redirect) {
+        if (client.protocol() > 2) {
+            message.clear();
+            message.protocol(client.protocol());
+            message.push(2);
+            message.bulk(REDIRECT_BROKEN);
+            message.integer(redirect);
+            client.deliver(message.buffer(), 0, message.length());
+        }
+    }
+
+    // ------------------------------------------------------------------ for INFO
+
+    public int trackingClients() {
+        return trackingClients;
+    }
+
+    public int keys() {
+        return readKeys.size();
+    }
+
+    public long items() {
+        return readKeys.items();
+    }
+
+    public int prefixes() {
+        return prefixes.size();
+    }
+}

@@ -1,0 +1,173 @@
+package io.redisreplicaset.datanode.command.notify;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.client.WatchedKeys;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.resp.Request;
+
+import io.redisreplicaset.datanode.command.notify.BlockingKeys.DatabaseKey;
+import io.redisreplicaset.datanode.command.client.WatchedKeys.Watch;
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Dispatches key changes to their observers: WATCH, blocked clients and CLIENT TRACKING.
+public final class WatchTable implements WatchedKeys.Registry {
+    private final Map<DatabaseKey, List<Watch>> watchers = new HashMap<>();
+    private final BlockingKeys waits = new BlockingKeys();
+    private final QueryBufferBudget budget;
+    private final Invalidations invalidations;
+
+    /// The number of watches held by MIGRATE. They are strict: unlike WATCH, they detect every change to a key.
+    private int strictWatches;
+
+    /// @param invalidations receives every key change, to send CLIENT TRACKING invalidations
+    public WatchTable(QueryBufferBudget budget, Invalidations invalidations) {
+        this.budget = budget;
+        this.invalidations = invalidations;
+    }
+
+    /// The clients that are blocked on keys.
+    public BlockingKeys waits() {
+        return waits;
+    }
+
+    public void watch(Client client, Database database, byte[] key, long nowMillis) {
+        Watch _ = watch(client.watched(), database, key, nowMillis);
+    }
+
+    @Override public Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
+        DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(key));
+        for (Watch watch : watchers.getOrDefault(place, List.of())) {
+            if (watch.watcher == watcher) {
+                return watch;
+            }
+        }
+        budget.keep(place.key());
+        StoredKey stored = database.find(key);
+        boolean isExpired = stored != null && stored.isExpired(nowMillis);
+        Watch watch = new Watch(watcher, place.database(), place.key(), isExpired);
+        watchers.computeIfAbsent(place, p -> new ArrayList<>(1)).add(watch);
+        watcher.keys().add(watch);
+        strictWatches += watcher.isStrict() ? 1 : 0;
+        return watch;
+    }
+
+    public void unwatchAll(Client client) {
+        unwatchAll(client.watched());
+    }
+
+    @Override public void unwatchAll(WatchedKeys watcher) {
+        for (Watch watch : watcher.keys()) {
+            budget.free(watch.key);
+            strictWatches -= watcher.isStrict() ? 1 : 0;
+            DatabaseKey place = new DatabaseKey(watch.database, watch.key);
+            List<Watch> watches = watchers.get(place);
+            if (watches != null) {
+                watches.remove(watch);
+                if (watches.isEmpty()) {
+                    watchers.remove(place);
+                }
+            }
+        }
+        watcher.clear();
+    }
+
+    /// Signals that a key was modified or deleted. Call this after the key has reached its final state.
+    public void touched(Database database, byte[] key, int offset, int length) {
+        invalidations.changed(key, offset, length);
+        notifyWatchers(database, key, offset, length);
+    }
+
+    /// Called after a command that changed anything. Marks all its keys as modified for any MIGRATE that watches
+/// them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by one.
+    public void afterWrite(CommandSpec spec, Request request, Database database) {
+        if (strictWatches == 0  || spec.has(CommandFlag.RUNS_SCRIPT)) {
+            return;
+        }
+        spec.findKeys(request, keyIndex -> {
+            DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(request.bytes(keyIndex)));
+            for (Watch watch : watchers.getOrDefault(place, List.of())) {
+                if (watch.watcher.isStrict()) {
+                    watch.touch();
+                }
+            }
+        });
+    }
+
+    /// Signals that the server itself deleted a key or part of it, by expiry or eviction.
+    public void changedByNode(Database database, byte[] key) {
+        invalidations.changedByNode(key);
+        notifyWatchers(database, key, 0, key.length);
+    }
+
+    private void notifyWatchers(Database database, byte[] key, int offset, int length) {
+        waits.touched(database, key, offset, length);
+        if (watchers.isEmpty()) {
+            return;
+        }
+        byte[] copy = Arrays.copyOfRange(key, offset, offset + length);
+        touchAll(watchers.get(new DatabaseKey(database.index(), new KeyBytes(copy))), database);
+    }
+
+    /// Signals a flush or SWAPDB. A watched key counts as modified if it exists before or after.
+    ///
+    /// @param after the database's new contents; null for a flush
+    public void replaced(Database before, @Nullable Database after, long nowMillis) {
+        waits.replaced(before);
+        for (Map.Entry<DatabaseKey, List<Watch>> watcher : watchers.entrySet()) {
+            DatabaseKey place = watcher.getKey();
+            if (place.database() == before.index()) {
+                boolean wasThere = before.find(place.key().bytes()) != null;
+                StoredKey next = after == null ? null : after.find(place.key().bytes());
+                boolean isExpired = next != null && next.isExpired(nowMillis);
+                boolean isGone = next == null || isExpired;
+                watcher.getValue().forEach(watch -> replaced(watch, wasThere, isGone, isExpired));
+            }
+        }
+    }
+
+    /// An expired key is equivalent to a missing one, so replacing one with the other is not a modification.
+    private static void replaced(Watch watch, boolean wasThere, boolean isGone, boolean isExpired) {
+        boolean wasGone = watch.wasExpired || !wasThere;
+        if (wasGone && isGone) {
+            watch.wasExpired = isExpired;
+        } else {
+            watch.touch();
+        }
+    }
+
+    private static void touchAll(@Nullable List<Watch> watches, Database now) {
+        if (watches == null) {
+            return;
+        }
+        for (Watch watch : watches) {
+            boolean isThere = now.find(watch.key.bytes()) != null;
+            if (watch.wasExpired && !isThere) {
+                // The key had already expired at WATCH, so its deletion is not a modification.
+                watch.wasExpired = false;
+            } else {
+                watch.touch();
+            }
+        }
+    }
+
+    /// Whether a watched key has expired since WATCH. EXEC must then fail even if the key is not deleted yet.
+    public static boolean hasExpired(Client client, IntFunction<Database> databases, long nowMillis) {
+        for (Watch watch : client.watched().keys()) {
+            StoredKey stored = databases.apply(watch.database).find(watch.key.bytes());
+            if (stored != null && stored.isExpired(nowMillis) && !watch.wasExpired) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

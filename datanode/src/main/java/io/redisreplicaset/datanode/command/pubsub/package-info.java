@@ -1,9 +1,0 @@
-/// Pub/Sub commands.
-///
-/// | file | responsibility |
-/// |---|---|
-/// | [PubSubCommands] | SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants |
-@NullMarked
-package io.redisreplicaset.datanode.command.pubsub;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.redisreplicaset.datanode.command.spec;
+
+import java.util.List;
+
+/// A command's documentation for COMMAND INFO, COMMAND DOCS and HELP. Absent texts are empty. The metadata matches
+/// redis-server 7.0.15, Redis 8.0 for newer commands, and Valkey 9.1 for DELIFEQ.
+///
+/// @param syntax the arguments, parsed on demand by [Argument#parse]
+/// @param hints command tips for clients and proxies
+/// @param isInternal whether it is meant for servers and tests, not for applications
+public record CommandDocs(
+        String since,
+        String summary,
+        String complexity,
+        String syntax,
+        List<String> hints,
+        String deprecatedSince,
+        String replacedBy,
+        boolean isInternal,
+        List<Usage> usages) {
+
+    /// One HELP entry.
+    ///
+    /// @param arguments the syntax after the name, in Redis's wording
+    public record Usage(String arguments, String text) {}
+
+    public CommandDocs {
+        hints = List.copyOf(hints);
+        usages = List.copyOf(usages);
+    }
+
+    public List<Argument> arguments() {
+        return Argument.parse(syntax);
+    }
+}

@@ -1,0 +1,94 @@
+package io.redisreplicaset.datanode.command.spec;
+
+import java.util.Locale;
+
+/// Command flags, which drive the engine's checks. The names match those in `COMMAND INFO`.
+public enum CommandFlag {
+    WRITE,
+    READONLY,
+    DENYOOM,
+    ADMIN,
+    PUBSUB,
+    NOSCRIPT,
+    BLOCKING,
+    LOADING,
+    STALE,
+    SKIP_MONITOR,
+    SKIP_SLOWLOG,
+    /// Only meaningful in Redis Cluster, which this server does not implement.
+    ASKING,
+    FAST,
+    NO_AUTH,
+    MAY_REPLICATE,
+    NO_MULTI,
+    ALLOW_BUSY,
+    NO_ASYNC_LOADING,
+    /// Deletes keys that are not among its arguments. The propagated deletions are not wrapped in MULTI/EXEC.
+    TOUCHES_ARBITRARY_KEYS,
+    /// The command's key arguments are optional.
+    NO_MANDATORY_KEYS,
+    /// The key positions depend on the arguments.
+    MOVABLEKEYS,
+
+    // Flags specific to this server.
+
+    /// A connection or server control command, which runs even while clients are paused.
+    STEERS,
+    /// A transaction control command: inside MULTI it runs immediately instead of being queued.
+    TRANSACTION,
+    /// EXEC: runs the queued commands, and inherits their flags.
+    EXECUTES,
+    /// The command needs no memory, or frees more than it allocates.
+    FREES_MEMORY,
+    /// The command may appear in the replication stream although it changes no data itself, as SELECT does.
+    FRAMES_HISTORY,
+    /// The command is allowed for a RESP2 client in Pub/Sub subscribed mode.
+    SUBSCRIBED,
+    /// The command can change this node's replication role, so the writes before and after it may belong to
+    /// different replication streams.
+    CHANGES_ROLE,
+    /// The command is used for health checks (PING). It fails while persistence is failing, so that they notice.
+    TELLS_HEALTH,
+    /// Runs a script, which may read, write and take long.
+    RUNS_SCRIPT,
+    /// A script may call it in spite of [#NOSCRIPT] after `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
+    FOR_TEST_SCRIPTS;
+
+    static {
+        if (values().length > Integer.SIZE) {
+            throw new IllegalStateException("there are more flags than an int has bits");
+        }
+    }
+
+    private final String wireName = name().toLowerCase(Locale.ROOT);
+    /// This flag's bit in a flag mask. Masks are never persisted, so using the ordinal is safe.
+    @SuppressWarnings("EnumOrdinal")
+    private final int bit = 1 << ordinal();
+
+    /// Whether `COMMAND INFO` reports this flag. As in Redis, some flags are hidden.
+    public boolean isReported() {
+        return switch (this) {
+            case MAY_REPLICATE,
+                    TOUCHES_ARBITRARY_KEYS,
+                    STEERS,
+                    TRANSACTION,
+                    EXECUTES,
+                    FREES_MEMORY,
+                    FRAMES_HISTORY,
+                    SUBSCRIBED,
+                    CHANGES_ROLE,
+                    TELLS_HEALTH,
+                    RUNS_SCRIPT,
+                    FOR_TEST_SCRIPTS -> false;
+            default -> true;
+        };
+    }
+
+    public String wireName() {
+        return wireName;
+    }
+
+    public int bit() {
+        return bit;
+    }
+}

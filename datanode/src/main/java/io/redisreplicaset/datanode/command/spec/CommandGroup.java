@@ -1,0 +1,46 @@
+package io.redisreplicaset.datanode.command.spec;
+
+import io.redisreplicaset.datanode.acl.Category;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The command groups of COMMAND DOCS. Most also map to an ACL category.
+public enum CommandGroup {
+    GENERIC(Category.KEYSPACE),
+    STRING(Category.STRING),
+    LIST(Category.LIST),
+    SET(Category.SET),
+    SORTED_SET(Category.SORTEDSET),
+    HASH(Category.HASH),
+    BITMAP(Category.BITMAP),
+    HYPERLOGLOG(Category.HYPERLOGLOG),
+    GEO(Category.GEO),
+    STREAM(Category.STREAM),
+    CONNECTION(Category.CONNECTION),
+    TRANSACTIONS(Category.TRANSACTION),
+    SCRIPTING(Category.SCRIPTING),
+    /// The Pub/Sub group implies no ACL category, because PUBSUB HELP must not be in `@pubsub`. Its other commands
+    /// get that category from [CommandFlag#PUBSUB].
+    PUBSUB(null),
+    SERVER(null),
+    CLUSTER(null),
+    SENTINEL(null);
+
+    private final @Nullable Category category;
+
+    CommandGroup(@Nullable Category category) {
+        this.category = category;
+    }
+
+
+
+    /// The group's name in COMMAND DOCS.
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Set<Category> categories() {
+        return category == null ? Set.of() : Set.of(category);
+    }
+}

@@ -1,0 +1,246 @@
+package io.redisreplicaset.datanode.command.spec;
+import io.redisreplicaset.datanode.command.stats.CommandStats;
+
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.acl.Channels;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.script.ScriptFlag;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// A command's metadata and statistics, used by engine checks, ACL rules, COMMAND and HELP.
+public final class CommandSpec {
+    private final String name;
+    private final int arity;
+    private final int flags;
+    private final List<KeySpec> keys;
+    private final int elementAt;
+    private final Details details;
+    private final Map<String, CommandSpec> subcommands = new LinkedHashMap<>();
+    private final CommandStats stats;
+    private final Map<Integer, CommandSpec> declared = new HashMap<>();
+
+
+
+
+    /// The command metadata that a typical request does not need, such as docs and the inputs of ACL checks.
+    ///
+    /// @param categories ACL categories in addition to those implied by the flags
+    public record Details(
+            CommandGroup group,
+            Set<Category> categories,
+            Channels channels,
+            IntPredicate offHeapAt,
+            @Nullable Function<Request, KeyUse> keyUseByOptions,
+            CommandDocs docs) {}
+
+    /// The legacy first key, last key and step of COMMAND INFO; all 0 if no key has a fixed position.
+    public record FixedKeys(int first, int last, int step) {}
+
+    public CommandSpec(
+            String name,
+            int arity,
+            int flags,
+            List<KeySpec> keys,
+            int elementAt,
+            Details details) {
+        this.name = name;
+        this.arity = arity;
+        this.flags = flags;
+        this.keys = List.copyOf(keys);
+        this.elementAt = elementAt;
+        this.details = details;
+        this.stats = new CommandStats();
+    }
+
+    /// Copies a command with different flags.
+    private CommandSpec(CommandSpec other, int flags) {
+        this.name = other.name;
+        this.arity = other.arity;
+        this.flags = flags;
+        this.keys = other.keys;
+        this.elementAt = other.elementAt;
+        this.details = other.details;
+        this.stats = other.stats;
+    }
+
+/// This command with [CommandFlag#MAY_REPLICATE] added.
+public CommandSpec replicating() { return withFlags(flags | CommandFlag.MAY_REPLICATE.bit()); }
+
+/// This command with the flags that follow from a script's own. A `no-writes` script counts as read-only and
+/// does not wait with writes; any other counts as a write.
+public CommandSpec withScriptFlags(Set<ScriptFlag> scriptFlags) { return withFlags(flagsOf(scriptFlags)); }
+
+/// Whether the command reads or writes data, or may add to the replication stream.
+public boolean isData() { return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE); }
+
+    private CommandSpec withFlags(int wanted) {
+        return declared.computeIfAbsent(wanted, bits -> new CommandSpec(this, bits));
+    }
+
+    private int flagsOf(Set<ScriptFlag> scriptFlags) {
+        int its = flags & ~(CommandFlag.MAY_REPLICATE.bit() | CommandFlag.STALE.bit());
+        if (scriptFlags.contains(ScriptFlag.ALLOW_STALE)) {
+            its |= CommandFlag.STALE.bit();
+        }
+        if (scriptFlags.contains(ScriptFlag.NO_WRITES)) {
+            return its | CommandFlag.READONLY.bit();
+        }
+        if (!scriptFlags.contains(ScriptFlag.ALLOW_OOM)) {
+            its |= CommandFlag.DENYOOM.bit();
+        }
+        // FREES_MEMORY, because only the commands that the script calls add data, not the request that starts it.
+        return its | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public int arity() {
+        return arity;
+    }
+
+    public boolean has(CommandFlag flag) {
+        return (flags & flag.bit()) != 0;
+    }
+
+    /// The index of the field or member argument, or 0 if there is none. The request must have a valid arity.
+    public int elementAt(Request request) {
+        return elementAt < 0 ? request.count() + elementAt : elementAt;
+    }
+
+    /// Whether the handler can read all of the request's off-heap arguments in place.
+    public boolean acceptsOffHeap(Request request) {
+        return IntStream.range(0, request.count())
+                .filter(i -> request.offHeap(i) != null)
+                .allMatch(details.offHeapAt());
+    }
+
+    public int flagBits() {
+        return flags;
+    }
+
+
+
+    public List<CommandFlag> flags() {
+        List<CommandFlag> all = new ArrayList<>();
+        for (CommandFlag flag : CommandFlag.values()) {
+            if (has(flag)) {
+                all.add(flag);
+            }
+        }
+        return all;
+    }
+
+    /// The key specs; empty for a command without keys.
+    public List<KeySpec> keys() {
+        return keys;
+    }
+
+    /// Calls `found` with the argument index of each key in a request.
+    public void findKeys(Request request, IntConsumer found) {
+        for (int i = 0; i < keys.size(); i++) {
+            keys.get(i).find(request, found);
+        }
+    }
+
+    /// Calls `found` with the access type and argument index of each key. Skips `not_key` arguments.
+    public void findKeyUses(Request request, ObjIntConsumer<KeyUse> found) {
+        Function<Request, KeyUse> byOptions = details.keyUseByOptions();
+        for (KeySpec spec : keys) {
+            KeyUse use = byOptions == null ? spec.use() : byOptions.apply(request);
+            if (use != KeyUse.NO_KEY) {
+                spec.find(request, at -> found.accept(use, at));
+            }
+        }
+    }
+
+    /// Whether key access depends on the request's options.
+    public boolean keyUseVaries() {
+        return details.keyUseByOptions() != null;
+    }
+
+    /// Computes the legacy first key, last key and step for COMMAND INFO: the first range of keys at fixed
+    /// positions, extended by any ranges that directly follow it.
+    public FixedKeys fixedKeys() {
+        FixedKeys all = new FixedKeys(0, 0, 0);
+        for (KeySpec spec : keys) {
+            KeySpec.Range range = spec.fixed();
+            if (range != null && all.first() == 0) {
+                all = new FixedKeys(range.first(), range.last(), range.step());
+            } else if (range != null && range.first() == all.last() + 1) {
+                all = new FixedKeys(all.first(), range.last(), all.step());
+            }
+        }
+        return all;
+    }
+
+    public Channels channels() {
+        return details.channels();
+    }
+
+    /// The command's ACL categories in Redis's order: its own or its group's, plus those that Redis derives from flags.
+    public Set<Category> categories() {
+        Set<Category> all = EnumSet.of(has(CommandFlag.FAST) ? Category.FAST : Category.SLOW);
+        all.addAll(details.categories());
+        if (has(CommandFlag.WRITE)) {
+            all.add(Category.WRITE);
+        }
+        // Keep read-only script commands out of @read, so that the ACL rule +@read does not grant EVAL_RO.
+        if (has(CommandFlag.READONLY) && !all.contains(Category.SCRIPTING)) {
+            all.add(Category.READ);
+        }
+        if (has(CommandFlag.ADMIN)) {
+            all.add(Category.ADMIN);
+            all.add(Category.DANGEROUS);
+        }
+        if (has(CommandFlag.PUBSUB)) {
+            all.add(Category.PUBSUB);
+        }
+        if (has(CommandFlag.BLOCKING)) {
+            all.add(Category.BLOCKING);
+        }
+        return all;
+    }
+
+    public CommandGroup group() {
+        return details.group();
+    }
+
+    public CommandDocs docs() {
+        return details.docs();
+    }
+
+    public CommandStats stats() {
+        return stats;
+    }
+
+    public boolean acceptsArity(int argumentCount) {
+        return arity >= 0 ? argumentCount == arity : argumentCount >= -arity;
+    }
+
+
+
+    public Map<String, CommandSpec> subcommands() {
+        return subcommands;
+    }
+
+    /// Looks up a subcommand by name, ignoring case; null if unknown.
+    public @Nullable CommandSpec subcommand(String given) {
+        return subcommands.get(Ascii.lowerCase(given));
+    }
+}

@@ -1,0 +1,76 @@
+package io.redisreplicaset.datanode.command.spec;
+
+/// An exception whose message is sent to the client as an error reply. It is expected, so it has no stack trace.
+public final class ErrorReply extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_ECHOED_CHARS = 128;
+
+    public ErrorReply(String message) {
+        super(message, null, false, false);
+    }
+
+    public static ErrorReply syntax() {
+        return new ErrorReply("ERR syntax error");
+    }
+
+    public static ErrorReply notAnInteger() {
+        return new ErrorReply("ERR value is not an integer or out of range");
+    }
+
+    public static ErrorReply notAFloat() {
+        return new ErrorReply("ERR value is not a valid float");
+    }
+
+    public static ErrorReply outOfMemory() {
+        return new ErrorReply("OOM command not allowed when used memory > 'maxmemory'.");
+    }
+
+    /// The error for a failed allocation, regardless of `maxmemory`: strict overcommit, a process limit, or exhaustion
+    /// of the reserved address space.
+    public static ErrorReply memoryRefused() {
+        return new ErrorReply("OOM memory allocation for the command failed. Delete keys, or raise"
+                + " the memory limit (spec.resources.limits.memory in Kubernetes)");
+    }
+
+    public static ErrorReply loading() {
+        return new ErrorReply("LOADING Redis is loading the dataset in memory");
+    }
+
+    public static ErrorReply wrongType() {
+        return new ErrorReply("WRONGTYPE Operation against a key holding the wrong kind of value");
+    }
+
+    public static ErrorReply notPositive() {
+        return new ErrorReply("ERR value is out of range, must be positive");
+    }
+
+    public static ErrorReply noSuchKey() {
+        return new ErrorReply("ERR no such key");
+    }
+
+    public static ErrorReply wrongArity(String command) {
+        return new ErrorReply("ERR wrong number of arguments for '" + command + "' command");
+    }
+
+    public static ErrorReply unknownSubcommand(String given, String command) {
+        return new ErrorReply("ERR unknown subcommand '" + shortened(given) + "'. Try " + command + " HELP.");
+    }
+
+    /// The error for an unknown subcommand or a wrong argument count, for commands that parse their own arguments.
+    public static ErrorReply subcommandSyntax(String given, String command) {
+        return new ErrorReply("ERR unknown subcommand or wrong number of arguments for '" + shortened(given) + "'. Try "
+                + command + " HELP.");
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_ECHOED_CHARS ? text : text.substring(0, MAX_ECHOED_CHARS);
+    }
+
+    public static ErrorReply invalidExpire(String command) {
+        return new ErrorReply("ERR invalid expire time in '" + command + "' command");
+    }
+
+    public String text() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,137 @@
+package io.redisreplicaset.datanode.command.stats;
+
+/// Server counters since startup or CONFIG RESETSTAT. They are plain fields because only the main thread uses them, on
+/// every command.
+public final class NodeStats {
+    public long connectionsReceived;
+    public long connectionsRejected;
+    public long commandsProcessed;
+
+    /// The number of background snapshots started, which corresponds to Redis's fork count.
+    public long snapshotJobs;
+
+    public long netInputBytes;
+    public long netOutputBytes;
+    public long replicationInputBytes;
+    public long replicationOutputBytes;
+    public long keyspaceHits;
+    public long keyspaceMisses;
+    public long expiredKeys;
+    public long expiredFields;
+    public long evictedKeys;
+    public long evictedClients;
+    public long fullSyncs;
+    public long partialSyncs;
+    public long refusedPartialSyncs;
+    private long errorReplies;
+    private final ErrorCounts errors = new ErrorCounts();
+    public long dirty;
+    public long readsProcessed;
+    public long writesProcessed;
+    public long expiryNanos;
+    public long longestIterationNanos;
+
+    /// The total duration of the event-loop iterations that ran long enough for this node to be reported as busy.
+    public long busyMillis;
+
+    /// The number of scripts that the data node killed automatically, without a SCRIPT KILL.
+    public long scriptsKilled;
+
+    /// Active expire cycles that stopped early at their time limit.
+    public long expireCyclesTimedOut;
+
+    private double expiredShare;
+
+    /// The number of RESTORE payloads received; each gets deep validation.
+    public long payloadsChecked;
+
+    private long excessNanos;
+    private boolean isInExcess;
+    private long excessBeganNanos;
+    public long unexpectedErrorReplies;
+
+    /// Counts an error reply.
+    ///
+    /// @param text the error without its leading `-`
+    public void failedWith(String text) {
+        errorReplies++;
+        errors.increment(text);
+    }
+
+    public long errorReplies() {
+        return errorReplies;
+    }
+
+    public ErrorCounts errors() {
+        return errors;
+    }
+
+    /// Records how many keys with a TTL an active expire cycle sampled, and how many of them had expired.
+    public void recordExpireCycle(int sampled, int expired) {
+        double share = sampled == 0 ? 0 : (double) expired / sampled;
+        expiredShare = expiredShare * 0.95 + share * 0.05;
+    }
+
+    /// The estimated fraction of keys with a TTL that have expired but are not yet deleted, from 0 to 1.
+    public double expiredShare() {
+        return expiredShare;
+    }
+
+    /// Records whether memory usage still exceeds `maxmemory` after eviction.
+    public void excess(boolean isSo, long nowNanos) {
+        if (isSo && !isInExcess) {
+            excessBeganNanos = nowNanos;
+        } else if (!isSo && isInExcess) {
+            excessNanos += nowNanos - excessBeganNanos;
+        }
+        isInExcess = isSo;
+    }
+
+    public boolean isInExcess() {
+        return isInExcess;
+    }
+
+    /// The duration of the current period above `maxmemory`; 0 if within the limit.
+    public long currentExcessNanos(long nowNanos) {
+        return isInExcess ? nowNanos - excessBeganNanos : 0;
+    }
+
+    /// The total time spent above `maxmemory`.
+    public long excessNanos(long nowNanos) {
+        return excessNanos + currentExcessNanos(nowNanos);
+    }
+
+    public void reset() {
+        connectionsReceived = 0;
+        connectionsRejected = 0;
+        commandsProcessed = 0;
+        snapshotJobs = 0;
+        netInputBytes = 0;
+        netOutputBytes = 0;
+        replicationInputBytes = 0;
+        replicationOutputBytes = 0;
+        keyspaceHits = 0;
+        keyspaceMisses = 0;
+        expiredKeys = 0;
+        expiredFields = 0;
+        evictedKeys = 0;
+        evictedClients = 0;
+        fullSyncs = 0;
+        partialSyncs = 0;
+        refusedPartialSyncs = 0;
+        errorReplies = 0;
+        errors.reset();
+        readsProcessed = 0;
+        writesProcessed = 0;
+        expiryNanos = 0;
+        longestIterationNanos = 0;
+        busyMillis = 0;
+        scriptsKilled = 0;
+        expireCyclesTimedOut = 0;
+        expiredShare = 0;
+        payloadsChecked = 0;
+        excessNanos = 0;
+        isInExcess = false;
+        unexpectedErrorReplies = 0;
+    }
+}

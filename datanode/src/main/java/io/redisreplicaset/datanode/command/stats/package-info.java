@@ -1,0 +1,12 @@
+/// Counters and figures that INFO, MEMORY and LATENCY report.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [NodeStats], [CommandStats], [ErrorCounts] | counters per server; per command; per error code |
+/// | [RuntimeChanges] | the names of settings and users that clients have changed on this data node only |
+/// | [LatencyHistogram] | the latency distribution of a command |
+/// | [MemoryUsage], [ServerVersion] | memory usage by purpose; the server version |
+@NullMarked
+package io.redisreplicaset.datanode.command.stats;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/// MULTI, EXEC, DISCARD, WATCH.
-///
-/// | file | duty |
-/// |---|---|
-/// | [TransactionCommands] | all of them |
-@NullMarked
-package io.redisreplicaset.datanode.command.transactions;
-
-import org.jspecify.annotations.NullMarked;

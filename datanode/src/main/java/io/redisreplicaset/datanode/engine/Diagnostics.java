@@ -1,9 +1,0 @@
-package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.command.RuntimeChanges;
-import io.redisreplicaset.datanode.command.NodeStats;
-import io.redisreplicaset.datanode.command.LatencyMonitor;
-import io.redisreplicaset.datanode.command.SlowLog;
-
-/// The counters, logs and timers that INFO, SLOWLOG, LATENCY and the metrics report.
-public record Diagnostics(NodeStats stats, SlowLog slowLog, LatencyMonitor latency, BusyClock busy, RuntimeChanges runtimeChanges, NodeIdentity identity) {
-}

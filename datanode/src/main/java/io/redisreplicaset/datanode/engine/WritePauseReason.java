@@ -1,7 +1,0 @@
-package io.redisreplicaset.datanode.engine;
-
-/// Why the server itself pauses writes. Each reason is cleared separately, and CLIENT UNPAUSE clears none.
-public enum WritePauseReason {
-    SHUTDOWN,
-    FAILOVER
-}

@@ -1,0 +1,206 @@
+package io.redisreplicaset.datanode.engine.clients;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.notify.BlockingKeys;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// Clients blocked on keys, as in BLPOP. When a key changes, their commands are retried in arrival order, before any
+/// other request runs.
+public final class BlockedClients {
+    private static final String FORCED = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
+
+    private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final ClientState clientState;
+    private final Dispatcher dispatcher;
+    private final BlockingKeys waits;
+    private final ParkedClients parked;
+    private final UnblockedClients unblocked;
+    private final RespWriter reply;
+
+    /// The blocked clients that have a timeout, earliest deadline first.
+    private final TreeSet<Client> deadlines =
+            new TreeSet<>(Comparator.comparingLong(BlockedClients::deadline).thenComparingLong(Client::id));
+
+    private boolean isServing;
+
+    public BlockedClients(NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ClientState clientState, Dispatcher dispatcher, ParkedClients parked, UnblockedClients unblocked) {
+        this.parked = parked;
+        this.unblocked = unblocked;
+        this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.clientState = clientState;
+        this.dispatcher = dispatcher;
+        this.waits = clientState.watches().waits();
+        this.reply = memoryLimits.newReplies(1024);
+    }
+
+    private static BlockReason.ForKeys wait(Client client) {
+        return (BlockReason.ForKeys) Objects.requireNonNull(client.blockReason());
+    }
+
+    private static long deadline(Client client) {
+        return wait(client).deadlineNanos();
+    }
+
+    public static boolean isBlocked(Client client) {
+        return client.blockReason() instanceof BlockReason.ForKeys;
+    }
+
+    public void add(Client client) {
+        waits.add(client, wait(client));
+        if (deadline(client) != Long.MAX_VALUE) {
+            deadlines.add(client);
+        }
+        client.connection().waitsForKeys();
+    }
+
+    public void remove(Client client) {
+        if (isBlocked(client)) {
+            deadlines.remove(client);
+            waits.remove(client, wait(client));
+        }
+    }
+
+    /// Retries the clients blocked on changed keys, including keys that these retries change in turn.
+    public void serve() {
+        if (isServing) {
+            return;
+        }
+        isServing = true;
+        try {
+            for (BlockingKeys.DatabaseKey place = waits.nextChanged(); place != null; place = waits.nextChanged()) {
+                serve(place);
+            }
+        } finally {
+            isServing = false;
+        }
+    }
+
+    private void serve(BlockingKeys.DatabaseKey place) {
+        waits.serve(place, () -> keyExists(place), client -> {
+            if (isBlocked(client) && !client.isClosing()) {
+                retry(client, place);
+            }
+        });
+    }
+
+    private boolean keyExists(BlockingKeys.DatabaseKey place) {
+        return keyspace.database(place.database()).find(place.key().bytes()) != null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same BlockReason instance means that the client is still blocked
+    private void retry(Client client, BlockingKeys.DatabaseKey place) {
+        deadlines.remove(client);
+        BlockReason.ForKeys wait = client.retry(place.key());
+        begin(client);
+        dispatcher.run(client, wait.request(), reply);
+        client.endRetry();
+        if (client.blockReason() == wait) {
+            client.stopped();
+            if (reply.length() > 0) {
+                // The client stays blocked, but the retry produced push messages for it.
+                client.announce(reply.buffer(), 0, reply.length());
+            }
+            if (wait.deadlineNanos() != Long.MAX_VALUE) {
+                deadlines.add(client);
+            }
+            return;
+        }
+        waits.remove(client, wait);
+        wait.release();
+        end(client, true);
+    }
+
+    private void begin(Client client) {
+        dispatcher.readClocks();
+        reply.clear();
+        reply.protocol(client.protocol());
+        client.running(reply);
+    }
+
+    /// Sends the reply of a client that was blocked on keys, and schedules its remaining requests.
+    ///
+    /// @param revealsData the reply depends on the data, and so waits until a quorum has all earlier writes
+    private void end(Client client, boolean revealsData) {
+        client.stopped();
+        client.interacted(dispatcher.nowMillis());
+        stats.netOutputBytes += reply.length();
+        writePath.replyGate().pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
+        reply.clear(); // do not keep a large reply on the heap
+        if (client.isClosing()) {
+            writePath.replyGate().closeAfterReplies(client);
+        } else if (client.isBlocked()) {
+            parked.add(client); // now postponed for another reason, such as a pause
+        } else {
+            unblocked.add(client);
+        }
+    }
+
+    /// Sends a nil reply to the blocked clients that have timed out.
+    public void expire(long nowNanos) {
+        while (!deadlines.isEmpty() && nowNanos - deadline(deadlines.first()) >= 0) {
+            answerEmpty(deadlines.first());
+        }
+    }
+
+    private void answerEmpty(Client client) {
+        answer(client, RespWriter::nilArray);
+    }
+
+    /// Unblocks a client with the given reply. Safe to call while another client's requests are running.
+    public void answer(Client client, Consumer<RespWriter> answer) {
+        answer(client, answer, true);
+    }
+
+    private void answer(Client client, Consumer<RespWriter> answer, boolean revealsData) {
+        remove(client);
+        client.unblock();
+        begin(client);
+        dispatcher.answer(client, reply, answer);
+        end(client, revealsData);
+    }
+
+    /// CLIENT UNBLOCK.
+    public void unblock(Client client, boolean isError) {
+        if (isError) {
+            answer(client, to -> failForced(stats, client, to));
+        } else {
+            answerEmpty(client);
+        }
+    }
+
+    /// Replies with the -UNBLOCKED error of CLIENT UNBLOCK, and counts the command as failed.
+    static void failForced(NodeStats stats, Client client, RespWriter reply) {
+        CommandSpec command = client.lastCommand();
+        if (command != null) {
+            command.stats().failed();
+        }
+        stats.failedWith(FORCED);
+        reply.error(FORCED);
+    }
+
+    /// Sends `error` to all blocked clients and disconnects them, because this node no longer accepts writes.
+    public void disconnectAll(String error) {
+        for (Client client : List.copyOf(clientState.clients().all())) {
+            if (isBlocked(client)) {
+                client.closeAfterReply();
+                answer(client, to -> to.error(error), false);
+            }
+        }
+    }
+
+    /// Nanoseconds until the next blocked client times out.
+    public long nextEndNanos(long nowNanos) {
+        return deadlines.isEmpty() ? Long.MAX_VALUE : Math.max(0, deadline(deadlines.first()) - nowNanos);
+    }
+}

@@ -1,0 +1,138 @@
+package io.redisreplicaset.datanode.engine.clients;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.notify.Invalidations;
+import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Tracking;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Hands clients off to the next master in a switchover, without closing their connections.
+///
+/// A client qualifies if each of its requests is either answered or not yet started; the next master runs the latter. A
+/// client with a request in progress, or with state that only this node has, is disconnected.
+public final class ClientHandoff {
+    /// Upper bounds on the RESP framing per argument, and on the spare capacity that the writer needs.
+    private static final int ARGUMENT_BYTES = 16;
+
+    private static final int SPARE_BYTES = 64;
+
+    private static final int MAX_REWRITTEN_BYTES = 1024 * 1024;
+
+    private final Clock clock; private final NodeLog log; private final WritePath writePath; private final ClientState clientState;
+    private final ServerContext node;
+
+    public ClientHandoff(Clock clock, NodeLog log, WritePath writePath, ClientState clientState, ServerContext node) {
+        this.clock = clock; this.log = log; this.writePath = writePath; this.clientState = clientState;
+        this.node = node;
+    }
+
+    /// Hands off every eligible client. The engine sees each handoff as a disconnect.
+    public void handOffAll() {
+        Set<Long> redirectTargets = clientState.clients().all().stream()
+                .map(client -> Tracking.redirectOf(client.tracking()))
+                .collect(Collectors.toSet());
+        Map<Client, HeldAnnouncements> held =
+                writePath.replyGate().transferable(writePath.stream().offset());
+        List<Client> leaving = clientState.clients().all().stream()
+                .filter(client -> canHandOff(client) && !redirectTargets.contains(client.id()))
+                // Skip clients whose replies still wait for a quorum: this node can no longer confirm their writes.
+                .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
+                // The next master accepts a few clients at a time, so idle ones go last.
+                .sorted(Comparator.comparing(ClientHandoff::isIdle))
+                .toList();
+        int carried = 0;
+        for (Client client : leaving) {
+            Optional<byte[]> state = SerializedSession.of(client, writePath.stream(), writePath.mastership(), held.get(client));
+            Optional<ByteBuffer> waiting = bytesOfWaitingRequest(client);
+            if (state.isPresent() && waiting.isPresent() && client.connection().handOff(state.get(), waiting.get())) {
+                carried++;
+            }
+        }
+        clientState.pubSub().recent().forget();
+        log.notice("Clients handed off to the next master: " + carried);
+    }
+
+    private static boolean canHandOff(Client client) {
+        boolean hasNothingHalfDone = switch (client.blockReason()) {
+            case null -> true;
+            // A MIGRATE that has transferred its keys and waits to delete them is half done.
+            case BlockReason.Postponed _ -> client.transferred() == null;
+            case BlockReason.ForKeys _ -> true;
+            case BlockReason.ForAcks _, BlockReason.ForTransfer _, BlockReason.ForDisk _, BlockReason.ForShutdown _ ->
+                false;
+        };
+        return client.isOrdinary()
+                && !client.isClosing()
+                && hasNothingHalfDone
+                && client.tracking() == null
+                && !Invalidations.isSubscriber(client)
+                && !client.isMonitor();
+    }
+
+    private static boolean isIdle(Client client) {
+        return !client.isBlocked() && client.subscriptions().count() == 0;
+    }
+
+    private Optional<ByteBuffer> bytesOfWaitingRequest(Client client) {
+        return switch (client.blockReason()) {
+            case BlockReason.Postponed postponed -> bytesOf(postponed.request(), Long.MAX_VALUE);
+            case BlockReason.ForKeys blocked -> bytesOf(blocked.request(), blocked.deadlineNanos());
+            case null, default -> Optional.of(ByteBuffer.allocate(0));
+        };
+    }
+
+    /// Serializes the request into a presized buffer, in one copy, because it may take 1/4 of the heap.
+    ///
+    /// @param deadlineNanos the deadline of a blocked command; `Long.MAX_VALUE` for none
+    /// @return empty if the request is too large or memory is short
+    private Optional<ByteBuffer> bytesOf(Request request, long deadlineNanos) {
+        long size = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES + SPARE_BYTES;
+        if (size > Connection.MAX_HANDOFF_BYTES
+                || !clientState.clients().queryBufferBudget().hasForSmall(size)) {
+            return Optional.empty();
+        }
+        RespWriter out = new RespWriter((int) size);
+        // Rewriting the timeout takes two more copies, so a huge command keeps its original timeout.
+        boolean shortens = deadlineNanos != Long.MAX_VALUE && size <= MAX_REWRITTEN_BYTES;
+        out.request(
+                shortens
+                        ? RemainingTimeout.apply(
+                                request, deadlineNanos - clock.nanos())
+                        : request);
+        return Optional.of(ByteBuffer.wrap(out.buffer(), 0, out.length()));
+    }
+
+    /// Restores a handed-off client's session between two requests. On failure the client gets an error and is
+    /// disconnected.
+    ///
+    /// @param state the serialized session from a trusted member; empty for a client that has not been served yet
+    public void receive(Client client, byte[] state) {
+        try {
+            SerializedSession.restore(node, client, state, writePath.mastership());
+        } catch (ErrorReply refused) {
+            log.verbose("Client id=" + client.id() + " can't be restored after handoff: " + refused.text());
+            client.closeAfterReply();
+            RespWriter finalReply = new RespWriter(256);
+            finalReply.error(
+                    "READONLY The set has another master, which can't take this connection over: " + refused.text());
+            client.connection().send(finalReply.buffer(), 0, finalReply.length());
+            client.connection().closeAfterFlush();
+        }
+    }
+}

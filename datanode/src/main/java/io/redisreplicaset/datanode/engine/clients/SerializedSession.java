@@ -1,0 +1,239 @@
+package io.redisreplicaset.datanode.engine.clients;
+import io.redisreplicaset.datanode.engine.propagation.Mastership;
+import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
+import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.command.Command;
+
+import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Serializes a client's session for handoff to the next master, as RESP arrays of field and value. Queued commands
+/// follow the field `multi`. See `docs/node-protocol.md`.
+final class SerializedSession {
+    private final ServerContext node;
+    private final Client client;
+
+    /// The old master's replication offset at the time of the handoff.
+    private long leftAtOffset;
+
+    // Messages that the old master had not yet released, and the replication id and offset that they depend on.
+    private final List<byte[]> held = new ArrayList<>();
+    private String heldReplicationId = "";
+    private long heldOffset;
+
+    private SerializedSession(ServerContext node, Client client) {
+        this.node = node;
+        this.client = client;
+    }
+
+    /// @param held null if no output is held for the client
+    /// @return the serialized session; empty if it is too large
+    static Optional<byte[]> of(Client client, ReplicationStream stream, Mastership mastership, @Nullable HeldAnnouncements held) {
+        RespWriter out = new RespWriter(256, Connection.MAX_STATE_BYTES);
+        try {
+            writeSettings(out, client, stream.offset());
+            if (held != null) {
+                field(out, "held-replid", mastership.succession().replicationId());
+                field(out, "held-offset", held.offset());
+                held.output().forEach(output -> field(out, "held", output.bytes()));
+            }
+            client.subscriptions().channels().forEach(name -> field(out, "channel", name.bytes()));
+            client.subscriptions().patterns().forEach(name -> field(out, "pattern", name.bytes()));
+            client.subscriptions().shardChannels().forEach(name -> field(out, "shard-channel", name.bytes()));
+            Transaction open = client.transaction();
+            if (open != null) {
+                field(out, "multi", open.isAborted() ? "broken" : "open");
+                open.commands().forEach(queued -> out.request(queued.request()));
+            }
+        } catch (RespOverflowException _) {
+            return Optional.empty();
+        }
+        return Optional.of(out.toBytes());
+    }
+
+    private static void writeSettings(RespWriter out, Client client, long offset) {
+        field(out, "offset", offset);
+        if (client.isAuthenticated()) {
+            field(out, "user", RuleText.bytes(client.user().name()));
+        }
+        field(out, "db", client.database());
+        field(out, "protocol", client.protocol());
+        field(out, "name", client.name());
+        field(out, "lib-name", client.libraryName());
+        field(out, "lib-ver", client.libraryVersion());
+        field(out, "reply", word(client.replyMode()));
+        field(out, "no-evict", client.isNoEvict() ? 1 : 0);
+        field(out, "no-touch", client.isNoTouch() ? 1 : 0);
+        field(out, "last-write", client.lastWriteOffset());
+        field(out, "watches", client.watched().areAny() ? 1 : 0);
+    }
+
+    private static String word(Client.ReplyMode mode) {
+        return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static void field(RespWriter out, String name, long value) {
+        field(out, name, Long.toString(value));
+    }
+
+    private static void field(RespWriter out, String name, String value) {
+        field(out, name, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void field(RespWriter out, String name, byte[] value) {
+        out.request(name.getBytes(StandardCharsets.US_ASCII), value);
+    }
+
+    /// Restores the session in `state` on a new client, and sends the Pub/Sub messages missed during the handoff.
+    ///
+    /// @throws ErrorReply the session cannot be restored, and the client must be disconnected
+    static void restore(ServerContext node, Client client, byte[] state, Mastership mastership) {
+        SerializedSession restored = new SerializedSession(node, client);
+        RequestParser parser = new RequestParser();
+        parser.limits(state.length, true);
+        try {
+            for (int at = 0; at < state.length; at += parser.consumed()) {
+                if (!parser.parse(state, at, state.length)) {
+                    throw new ErrorReply("ERR session state ends in the middle of a field");
+                }
+                restored.take(parser.request());
+            }
+        } catch (RespProtocolException broken) {
+            throw new ErrorReply("ERR session state is malformed: " + broken.getMessage());
+        }
+        if (client.lastWriteOffset() > mastership.startOffset()) {
+            // The client's last write did not reach this master. Disconnect it, or it would not notice the loss, and
+            // its WAIT would count acks of unrelated writes.
+            throw new ErrorReply("ERR the client's last write did not reach the new master");
+        }
+        if (!restored.held.isEmpty() && !mastership.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
+            throw new ErrorReply("ERR pending messages depend on writes that did not reach the new master");
+        }
+        restored.catchUp();
+    }
+
+    private void take(Request line) {
+        Transaction open = client.transaction();
+        if (open != null && line.count() > 0) {
+            // EXEC rechecks the ACL for each queued command.
+            open.queue(commandOf(line), line);
+        } else if (line.count() == 2) {
+            set(line);
+        } else {
+            throw new ErrorReply("ERR session state: expected a field and a value, got " + line.count() + " arguments");
+        }
+    }
+
+    private CommandSpec commandOf(Request request) {
+        Command command = new CommandLookup(node).find(client, request); CommandSpec spec = command.spec();
+        if (!spec.acceptsArity(request.count())) {
+            throw ErrorReply.wrongArity(spec.name());
+        }
+        return command.specFor(node, request);
+    }
+
+    private void set(Request line) {
+        switch (line.text(0)) {
+            case "offset" -> leftAtOffset = number(line, 0, Long.MAX_VALUE - 1);
+            case "user" -> client.loggedIn(user(RuleText.of(line.bytes(1))));
+            case "db" -> client.database((int) number(line, 0, node.keyspace().databaseCount() - 1L));
+            case "protocol" -> client.protocol((int) number(line, 2, 3));
+            case "name" -> node.clients().name(client, line.text(1));
+            case "lib-name" -> node.clients().libraryName(client, line.text(1));
+            case "lib-ver" -> node.clients().libraryVersion(client, line.text(1));
+            case "reply" -> client.replyMode(replyMode(line.text(1)));
+            case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
+            case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
+            case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
+            case "watches" -> watch(number(line, 0, 1) == 1);
+            case "channel" -> node.pubSub().subscribe(client, channel(line, false));
+            case "pattern" -> node.pubSub().subscribePattern(client, channel(line, true));
+            case "shard-channel" -> node.pubSub().subscribeShard(client, channel(line, false));
+            case "held-replid" -> heldReplicationId = line.text(1);
+            case "held-offset" -> heldOffset = number(line, 0, Long.MAX_VALUE);
+            case "held" -> held.add(line.bytes(1));
+            case "multi" -> beginTransaction(line.is(1, "broken"));
+            // Reject unknown fields instead of skipping them: the client may depend on that session state.
+            default -> throw new ErrorReply("ERR session state has the unknown field '" + CommandLookup.nameIn(line) + "'");
+        }
+    }
+
+    private static long number(Request line, long min, long max) {
+        if (!line.isLong(1) || line.asLong(1) < min || line.asLong(1) > max) {
+            throw new ErrorReply(
+                    "ERR " + line.text(0) + ": expected " + min + " to " + max + ", got '" + line.text(1) + "'");
+        }
+        return line.asLong(1);
+    }
+
+    /// Looks up an enabled ACL user. The replica set's internal user is never returned.
+    private User user(String name) {
+        User user = node.access().users().find(name);
+        if (user == null || !user.rules().isOn()) {
+            throw new ErrorReply("WRONGPASS the client's user is unknown or disabled on the new master");
+        }
+        return user;
+    }
+
+    private static Client.ReplyMode replyMode(String word) {
+        return Arrays.stream(Client.ReplyMode.values())
+                .filter(mode -> word(mode).equals(word))
+                .findFirst()
+                .orElseThrow(() -> new ErrorReply("ERR reply: expected on, off, skip-next or skipping, got " + word));
+    }
+
+    /// WATCH is not tracked during a handoff, so the next EXEC fails and the client retries as after any conflict.
+    private void watch(boolean hasWatched) {
+        if (hasWatched) {
+            client.watched().touch();
+        }
+    }
+
+    private KeyBytes channel(Request line, boolean isPattern) {
+        byte[] name = line.bytes(1);
+        if (!client.user().rules().allowsChannel(name, isPattern)) {
+            throw new ErrorReply("NOPERM the client's user has no permission for a subscribed channel on the new master");
+        }
+        return new KeyBytes(name);
+    }
+
+    private void beginTransaction(boolean isBroken) {
+        Transaction open =
+                new Transaction(Transaction.MAX_COMMANDS, node.clients().queryBufferBudget());
+        if (isBroken) {
+            open.markAborted();
+        }
+        client.transaction(open);
+    }
+
+    private void catchUp() {
+        boolean isSubscriber = client.subscriptions().count() > 0;
+        if (isSubscriber && !node.pubSub().recent().areAllSince(leftAtOffset)) {
+            throw new ErrorReply("ERR the client may have missed messages");
+        }
+        held.forEach(output -> client.announce(output, 0, output.length));
+        if (isSubscriber) {
+            node.pubSub().deliverRecent(client);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+/// Clients that wait, time out, or are handed off to the next master.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [ConnectionLimit] | `maxclients`, and the slots reserved for internal connections |
+/// | [ParkedClients] | pauses, their reasons, and postponed requests |
+/// | `AckWaits` | clients in WAIT and WAITAOF, sorted so that an iteration checks few of them |
+/// | [BlockedClients] | clients blocked on keys |
+/// | [UnblockedClients] | unblocked clients whose further requests must be resumed |
+/// | [ClientHandoff], `SerializedSession` | client handoff to the next master; the serialized session |
+/// | [IsolatedClients] | disconnects the subscribers, blocked and tracking clients of an isolated master |
+/// | `RemainingTimeout` | the remaining timeout of a blocked command at handoff |
+/// | [IdleClients] | `timeout`: disconnects idle clients |
+@NullMarked
+package io.redisreplicaset.datanode.engine.clients;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,370 @@
+package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.engine.limits.FreeHeap;
+import io.redisreplicaset.datanode.engine.propagation.BackPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.ServerState;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
+
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.keyspace.Strings;
+import io.redisreplicaset.datanode.membership.WriteVerdict;
+import io.redisreplicaset.datanode.resp.Request;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/// Decides whether a command may run: checks authentication first, then the node's current role and state.
+public final class Admission {
+    private static final Set<CommandGroup> COLLECTIONS = Set.of(
+            CommandGroup.LIST,
+            CommandGroup.SET,
+            CommandGroup.SORTED_SET,
+            CommandGroup.GEO,
+            CommandGroup.HASH,
+            CommandGroup.STREAM);
+
+    private final WritePath writePath;
+    private final ServerState now;
+    private final AccessControl access;
+    private final AofBuffer journal;
+    private final BackPressure backPressure;
+    private final MemoryUse memoryUse;
+    private final MemoryPressure pressure;
+    private final LoadProgress load;
+    private final BooleanSupplier evictIfNeeded;
+    private boolean hadMemory = true;
+
+    /// @param evictIfNeeded evicts keys if needed, and returns whether the data set may grow
+    public Admission(ServerState circumstances, LoadProgress loadProgress, WritePath writePath, MemoryLimits memoryLimits, AccessControl access, BooleanSupplier evictIfNeeded) {
+        this.writePath = writePath;
+        this.now = circumstances;
+        this.access = access;
+        this.journal = writePath.aofBuffer();
+        this.backPressure = writePath.backPressure();
+        this.memoryUse = memoryLimits.use();
+        this.pressure = memoryLimits.pressure();
+        this.load = loadProgress;
+        this.evictIfNeeded = evictIfNeeded;
+    }
+
+    /// @param servesDuringScript a script is in progress, so eviction is skipped: it could delete the script's keys and
+    ///     split its propagated writes
+    /// @throws ErrorReply the command may not run
+    void admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript, long nowNanos) {
+        CommandSpec spec = flags.spec();
+        if (!servesDuringScript && !client.isRetrying()) {
+            pressure.poll(nowNanos);
+        }
+        if (client.isUpstream()) {
+            requireReplicable(flags);
+            pressure.beforeStreamCommand(nowNanos);
+            if (request.heapBytes() > FreeHeap.LARGE_BYTES) {
+                pressure.clearHeapForStream(heapForCopies(spec, request));
+            }
+            // A replica may be configured to evict, but replicated commands run even if eviction fails.
+            boolean _ = !servesDuringScript && now.isReplica() && evictIfNeeded.getAsBoolean();
+            hadMemory = true;
+            return;
+        }
+        if (!client.isAuthenticated() && !spec.has(CommandFlag.NO_AUTH) && access.needsLogin()) {
+            throw new ErrorReply("NOAUTH Authentication required.");
+        }
+        access.require(client, spec, request);
+        if (!servesDuringScript) {
+            hadMemory = evictIfNeeded.getAsBoolean();
+        }
+        // Any command queued in MULTI uses memory, even a read.
+        if (!hadMemory && (flags.isQueued() || flags.has(CommandFlag.DENYOOM))) {
+            throw ErrorReply.outOfMemory();
+        }
+        boolean writes = flags.has(CommandFlag.WRITE);
+        // PING also fails on a disk error, so that health checks see the problem.
+        if (spec.has(CommandFlag.TELLS_HEALTH)) {
+            requireDisk();
+        }
+        if (writes) {
+            requireDisk();
+            if (lacksGoodReplicas() && (client.isRetrying() || !isChangingMaster(nowNanos))) {
+                throw tooFewReplicas();
+            }
+            requireWritableRole();
+            requireKeysWithinLimit(spec, request);
+        }
+        if (writes || subscribes(spec)) {
+            requireElementsWithinLimit(spec, request);
+        }
+        if (!flags.isQueued()) {
+            requireHeapForCopies(spec, request);
+        }
+        if (client.isInSubscribedMode() && !spec.has(CommandFlag.SUBSCRIBED)) {
+            throw new ErrorReply("ERR Can't execute '" + spec.name()
+                    + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET"
+                    + " are allowed in this context");
+        }
+        if (flags.lacks(CommandFlag.STALE)) {
+            requireFreshData();
+        }
+        if (needsEndOfLoad(flags) && !waitsThroughLoad(client)) {
+            throw ErrorReply.loading();
+        }
+        if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
+            client.lastCommand(spec); // so that the log line about this error names the command
+            throw new ErrorReply("ERR Replica can't interact with the keyspace");
+        }
+    }
+
+    /// Whether this is a command such as SUBSCRIBE. These get the same size limit as collection writes, because
+    /// storing and echoing a channel name copies it on the heap several times.
+    private static boolean subscribes(CommandSpec spec) {
+        return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
+    }
+
+    private boolean needsEndOfLoad(EffectiveFlags flags) {
+        return (now.isLoading() && flags.lacks(CommandFlag.LOADING))
+                || (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.isLoadingSnapshot());
+    }
+
+    private boolean waitsThroughLoad(Client client) {
+        return load.isBrief() && client.kind() == Client.Kind.NORMAL && !client.isControl() && !client.isRetrying();
+    }
+
+    private void requireElementsWithinLimit(CommandSpec spec, Request request) {
+        long max = memoryUse.bufferLimits().elementsBytes();
+        if (request.argumentBytes() > max && (subscribes(spec) || COLLECTIONS.contains(spec.group()))) {
+            throw new ErrorReply("OOM '" + spec.name() + "' is limited to " + max + " bytes of arguments on a node of this size, got " + request.argumentBytes());
+        }
+    }
+
+    /// Copies a request's off-heap arguments to the heap, unless the command can read them off-heap.
+    ///
+    /// @throws ErrorReply there was no memory to receive the request, or there is none to copy it
+    Request readableBy(CommandSpec spec, Client client, Request request) {
+        if (request.isTruncated()) {
+            throw noMemoryFor(request);
+        }
+        if (spec.acceptsOffHeap(request)) {
+            return request;
+        }
+        if (client.isUpstream()) {
+            pressure.clearHeapForStream(request.wireLength());
+        } else if (spec.has(CommandFlag.WRITE) || subscribes(spec)) {
+            requireElementsWithinLimit(spec, request);
+        }
+        if (request.wireLength() > Strings.MAX_BYTES || !pressure.reserveHeap(request.wireLength())) {
+            throw noMemoryFor(request);
+        }
+        return request.onHeap();
+    }
+
+    private void requireHeapForCopies(CommandSpec spec, Request request) {
+        if (request.heapBytes() > FreeHeap.LARGE_BYTES && !pressure.reserveHeap(heapForCopies(spec, request))) {
+            throw noMemoryFor(request);
+        }
+    }
+
+    /// The heap needed to copy the arguments: once for replication or subscribers, and once more to encode elements.
+    private static long heapForCopies(CommandSpec spec, Request request) {
+        boolean isCopiedTwice = COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB);
+        return isCopiedTwice ? 2 * request.heapBytes() : request.heapBytes();
+    }
+
+    private static ErrorReply noMemoryFor(Request request) {
+        return new ErrorReply("OOM there is no memory for a request of " + request.argumentBytes()
+                + " bytes now. Retry, send less at once, or raise " + MemoryBudget.LIMIT_NAME);
+    }
+
+    /// Enforces the key length limit on writes. A longer key loaded from an RDB can still be read and deleted.
+    ///
+    /// @throws ErrorReply a write names a key that is too long
+    void requireKeysWithinLimit(CommandSpec spec, Request request) {
+        long max = memoryUse.bufferLimits().nameBytes();
+        if (request.argumentBytes() <= max || spec.has(CommandFlag.FREES_MEMORY)) {
+            return;
+        }
+        spec.findKeys(request, at -> {
+            if (request.length(at) > max) {
+                throw new ErrorReply("ERR key length is limited to " + max + " bytes on a node of this size, got "
+                        + request.length(at));
+            }
+        });
+    }
+
+    private void requireDisk() {
+        if (now.failedToSave()) {
+            throw notSaved();
+        }
+        if (!journal.writeError().isEmpty()) {
+            throw new ErrorReply("MISCONF Errors writing to the AOF file: " + journal.writeError());
+        }
+    }
+
+    private static ErrorReply notSaved() {
+        return new ErrorReply(
+                "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk."
+                        + " Commands that may modify the data set are disabled, because this instance is configured to"
+                        + " report errors during writes if RDB snapshotting fails (stop-writes-on-bgsave-error"
+                        + " option). Please check the Redis logs for details about the RDB error.");
+    }
+
+    /// @throws ErrorReply writes are currently rejected: MISCONF, NOREPLICAS or READONLY
+    void requireWritable() {
+        requireDisk();
+        if (lacksGoodReplicas()) {
+            throw tooFewReplicas();
+        }
+        requireWritableRole();
+    }
+
+    private static ErrorReply tooFewReplicas() {
+        return new ErrorReply("NOREPLICAS Not enough good replicas to write.");
+    }
+
+    private void requireWritableRole() {
+        if (now.isReplica() && now.replicaIsReadOnly()) {
+            throw new ErrorReply("READONLY You can't write against a read only replica.");
+        }
+    }
+
+    private boolean lacksGoodReplicas() {
+        return !now.isReplica() && now.lacksGoodReplicas();
+    }
+
+    /// Whether a change of master is in progress or just ended. Replicas reconnect then, so a write waits for
+    /// `min-replicas-to-write` to be met instead of failing with -NOREPLICAS.
+    private boolean isChangingMaster(long nowNanos) {
+        return awaitsReplicas(nowNanos) || now.gate().verdict(nowNanos) instanceof WriteVerdict.Park;
+    }
+
+    private boolean awaitsReplicas(long nowNanos) {
+        return writePath.mastership().isNew(nowNanos) && lacksGoodReplicas();
+    }
+
+    /// Checks that the replica set allows a script's write. A script cannot wait, so a write that would normally be
+    /// postponed is rejected. A switchover pause is exempt: it began after the script, and the operator waits for
+    /// the script.
+    ///
+    /// @throws ErrorReply this node does not accept writes now
+    void requireOpenSet(long nowNanos) {
+        DataGate gate = now.gate();
+        if (gate.isClosed(nowNanos)
+                && gate.scriptMember()
+                        .filter(member -> member.isOnlyPaused(nowNanos))
+                        .isEmpty()) {
+            throw new ErrorReply(
+                    gate.verdict(nowNanos) instanceof WriteVerdict.Refuse(String error)
+                            ? error
+                            : "ERR Writes are briefly paused on this node, and a running script can't wait");
+        }
+    }
+
+    /// @throws ErrorReply the replication link is down and `replica-serve-stale-data` is off
+    void requireFreshData() {
+        if (now.hidesStaleData()) {
+            throw new ErrorReply("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+        }
+    }
+
+    boolean hidesStaleData() {
+        return now.hidesStaleData();
+    }
+
+    /// Whether `maxmemory` allowed the data set to grow when the current request was admitted.
+    boolean hadMemory() {
+        return hadMemory;
+    }
+
+    /// Replicated commands skip all checks, so only data commands and framing such as MULTI are accepted from the
+    /// upstream, and no admin commands or commands with a deferred reply.
+    private static void requireReplicable(EffectiveFlags flags) {
+        if (!flags.isData() && !flags.has(CommandFlag.FRAMES_HISTORY)) {
+            throw new ErrorReply("ERR '" + flags.spec().name() + "' is not allowed in the replication stream");
+        }
+    }
+
+    /// Whether to postpone the command: for a change of master, a brief load, or lagging replicas or AOF writes.
+    ///
+    /// @throws ErrorReply the command is rejected instead of postponed
+    boolean isParked(Client client, EffectiveFlags flags, long nowNanos) {
+        if (waitsThroughLoad(client) && needsEndOfLoad(flags)) {
+            return true;
+        }
+        if ((journal.isCongested() || awaitsReplicas(nowNanos))
+                && client.kind() == Client.Kind.NORMAL
+                && !client.isRetrying()
+                && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.RUNS_SCRIPT))) {
+            return true;
+        }
+        if (flags.has(CommandFlag.RUNS_SCRIPT) && awaitsFirstCommit(nowNanos) && !client.isUpstream()) {
+            return true;
+        }
+        if (backPressure.isAtLimit()
+                && client.kind() == Client.Kind.NORMAL
+                && !client.isRetrying()
+                && (flags.has(CommandFlag.WRITE) || addsToStream(flags))
+                && !now.gate().isClosed(nowNanos)) {
+            backPressure.requireProgress();
+            return true;
+        }
+        DataGate gate = now.gate();
+        if (nowNanos < gate.writesOpenUntilNanos() || client.kind() != Client.Kind.NORMAL) {
+            return false;
+        }
+        boolean writes = flags.has(CommandFlag.WRITE) || addsToStream(flags);
+        if (!writes && !isRead(flags)) {
+            return false;
+        }
+        return switch (writes ? gate.verdict(nowNanos) : gate.readVerdict(nowNanos)) {
+            case WriteVerdict.Execute() -> false;
+            case WriteVerdict.Park() -> true;
+            case WriteVerdict.Refuse(String error) -> {
+                if (client.connection().asksForMaster() && gate.readVerdict(nowNanos) instanceof WriteVerdict.Refuse) {
+                    // Client pools reuse a connection after an error, but only a new one can reach the new master.
+                    client.closeAfterReply();
+                }
+                throw new ErrorReply(error);
+            }
+        };
+    }
+
+    /// Whether this node was just promoted and no quorum has acknowledged any of its stream yet. Scripts are
+    /// postponed until then, or a retried endless script could block the master before any replica has synced.
+    /// Their replies would wait for the quorum anyway.
+    private boolean awaitsFirstCommit(long nowNanos) {
+        return writePath.mastership().isNew(nowNanos) && writePath.replyGate().hasCommittedNothing();
+    }
+
+    /// Whether requests that were postponed by a change of master, an RDB load, or lagging replicas or AOF writes
+    /// must keep waiting.
+    public boolean parks(long nowNanos) {
+        if (journal.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
+            return true;
+        }
+        DataGate gate = now.gate();
+        if (nowNanos < gate.writesOpenUntilNanos()) {
+            return backPressure.holdsWrites();
+        }
+        return (gate.readVerdict(nowNanos) instanceof WriteVerdict.Park
+                || gate.verdict(nowNanos) instanceof WriteVerdict.Park);
+    }
+
+    /// Whether a non-write command such as PUBLISH may append to this master's replication stream.
+    private boolean addsToStream(EffectiveFlags flags) {
+        return !now.isReplica() && flags.has(CommandFlag.MAY_REPLICATE);
+    }
+
+    /// Whether the command may return keyspace data.
+    private static boolean isRead(EffectiveFlags flags) {
+        return flags.has(CommandFlag.READONLY) || flags.has(CommandFlag.RUNS_SCRIPT);
+    }
+}

@@ -1,0 +1,473 @@
+package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.command.Command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Processes a request: looks up its command, checks whether it may run now, and executes it.
+///
+/// The checks run in the same order as in Redis, because clients depend on which error they get.
+public final class Dispatcher {
+    /// How long pipelined requests may share one cached wall-clock reading.
+    private static final long CLOCK_READING_NANOS = 1_000_000;
+
+    private final ServerContext node;
+    private final CommandLookup lookup;
+    private final CommandFailures failures;
+    private final Expiry expiry;
+    private final Admission admission;
+    private final Propagation propagation;
+    private final OutputBufferBudget outputRoom;
+    private final PauseGate pause;
+    private final Monitors monitors; private final CommandTimeLimit timeLimit;
+    private final Clock clock;
+    private final Client serverClient;
+    private final MemoryLimits memoryLimits;
+    private final ScriptYield scriptYield; private final RequestProgress progress;
+
+    /// The reusable invocation for commands that a script calls.
+    private final Invocation scripted;
+
+    private Burst burst;
+
+    
+
+    /// Caches `latency-tracking`, which every command checks.
+    private boolean tracksLatencies;
+
+    /// The current client's hard output buffer limit. A larger reply disconnects it.
+    private int maxOutputBytes = Integer.MAX_VALUE;
+
+    /// The state of the current batch of pipelined requests. Requests served during a script get a separate instance.
+    private final class Burst {
+        /// The invocation for the top-level request.
+        final Invocation invocation = newInvocation();
+
+        /// The invocation for commands that EXEC runs.
+        final Invocation nested = newInvocation();
+
+        final MutedReplies muted = new MutedReplies(memoryLimits);
+
+        /// Whether any request in the batch has read or written keys.
+        boolean touchedData;
+
+        long nowMillis;
+        long lastNanos;
+
+        /// When `nowMillis` was read.
+        long readNanos;
+    }
+
+    public Dispatcher(
+            Clock clock, Propagation propagation, MemoryLimits memoryLimits,
+            ServerContext node,
+            Expiry expiry,
+            Admission admission,
+            PauseGate pause,
+            Monitors monitors, CommandTimeLimit timeLimit, Client serverClient) { this.timeLimit = timeLimit;
+        this.node = node;
+        this.lookup = new CommandLookup(node);
+        this.failures = new CommandFailures(node);
+        this.expiry = expiry;
+        this.admission = admission;
+        this.propagation = propagation;
+        this.outputRoom = memoryLimits.outputBudget();
+        this.pause = pause;
+        this.monitors = monitors;
+        this.clock = clock;
+        this.serverClient = serverClient;
+        this.memoryLimits = memoryLimits;
+        this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst); this.progress = scriptYield.progress(); this.burst = new Burst();
+        this.scripted = newInvocation();
+        scripted.servesScripts();
+    }
+
+    private Invocation newInvocation() {
+        CommandSpec placeholder = define(CommandGroup.SERVER, "none", 1, "", "").container().spec();
+        return new Invocation(node, expiry, timeLimit::spend, serverClient, placeholder, new RespWriter(16));
+    }
+
+    /// Begins a burst: a batch of requests received together from one client.
+    public void beginBurst() {
+        burst.touchedData = false;
+        readClocks();
+    }
+
+    /// @param bytes the current client's hard output buffer limit; 0 for none
+    public void maxOutput(long bytes) {
+        maxOutputBytes = bytes == 0 ? Integer.MAX_VALUE : (int) Math.min(bytes, Integer.MAX_VALUE);
+    }
+
+    /// Refreshes the cached time. Also call it before running a request in the middle of another client's batch.
+    public void readClocks() {
+        burst.nowMillis = clock.unixMillis();
+        burst.lastNanos = clock.nanos();
+        burst.readNanos = burst.lastNanos;
+        node.keyspace().access().now(burst.nowMillis);
+        tracksLatencies = node.settings().isOn(Directives.LATENCY_TRACKING);
+    }
+
+    public boolean touchedData() {
+        return burst.touchedData;
+    }
+
+    public long nowMillis() {
+        return burst.nowMillis;
+    }
+
+    public long burstNanos() {
+        return burst.lastNanos;
+    }
+
+    public CommandFailures failures() {
+        return failures;
+    }
+
+    /// Runs one request, or queues or refuses it.
+    public void run(Client client, Request received, RespWriter reply) {
+        Request request = received;
+        if (request.count() == 0) {
+            return;
+        }
+        boolean isMuted = client.replyMode() != Client.ReplyMode.ON;
+        RespWriter replyTarget = isMuted ? burst.muted.mute(client) : reply;
+        int replyMark = replyTarget.length();
+        CommandSpec spec = null;
+        try {
+            Command command = lookup.find(client, request); spec = command.spec();
+            if (!spec.acceptsArity(request.count())) {
+                throw ErrorReply.wrongArity(spec.name());
+            }
+            if (request.hasOffHeap()) {
+                request = admission.readableBy(spec, client, request);
+            }
+            EffectiveFlags flags = command.flagsFor(node, request, client.transaction()); spec = flags.spec();
+            admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
+            if (!scriptYield.isActive()) {
+                node.invalidations().beforeCommand(client);
+                replyMark = replyTarget.length();
+            }
+            BlockReason.Until until = postponement(client, flags, request);
+            if (until != null) {
+                QueryBufferBudget room = node.clients().queryBufferBudget();
+                client.block(new BlockReason.Postponed(room.keep(request), room, until));
+                return;
+            }
+            if (flags.isQueued()) {
+                queue(client, spec, request, replyTarget);
+            } else if (scriptYield.isActive()) {
+                call(client, command, spec, request, replyTarget, burst.invocation);
+            } else {
+                progress.begin();
+                call(client, command, spec, request, replyTarget, burst.invocation);
+                commit(client, spec, replyTarget, replyMark);
+            }
+        } catch (ErrorReply refused) {
+            failures.recordError(client, spec, request, refused.text());
+            failures.refuse(client, spec, refused, replyTarget, replyMark);
+        }
+        if (!isMuted && client.replyMode() != Client.ReplyMode.ON) {
+            // This request turned replies off with CLIENT REPLY, possibly inside a transaction.
+            reply.truncate(replyMark);
+        }
+        if (!client.isBlocked() && (client.replyMode() != Client.ReplyMode.ON || isMuted)) {
+            burst.muted.advanceReplyMode(client, reply, isMuted);
+        }
+        if (!scriptYield.isActive()) {
+            node.invalidations().afterCommand(client, spec);
+        }
+        if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
+            readClocks();
+        }
+    }
+
+    /// Propagates the request's writes. If this master was demoted during the request, the new master may never get
+    /// them, so the client is disconnected without a reply.
+    private void commit(Client client, CommandSpec spec, RespWriter reply, int replyMark) {
+        if (propagation.commit(spec.has(CommandFlag.TOUCHES_ARBITRARY_KEYS))) {
+            client.lastWriteOffset(node.replication().offset());
+        }
+        if (!client.isUpstream()) {
+            node.snapshots().awaitFlushSave();
+        }
+        if (progress.isOrphaned()) {
+            reply.truncate(replyMark);
+            client.closeAfterReply();
+            client.connection().close();
+            propagation.staysOpen(false);
+        }
+    }
+
+    /// Sends the deferred reply of a command that blocked during execution.
+    public void answer(Client client, RespWriter reply, Consumer<RespWriter> answer) {
+        burst.muted.answer(client, reply, answer);
+    }
+
+    /// The condition that an admitted request must wait for; null if it can run now.
+    ///
+    /// @throws ErrorReply a script is running
+    private BlockReason.@Nullable Until postponement(Client client, EffectiveFlags flags, Request request) {
+        CommandSpec spec = flags.spec();
+        if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec) && !client.isControl()) {
+            return BlockReason.Until.END_OF_PAUSE;
+        }
+        if (scriptYield.holds(client, spec)) {
+            return BlockReason.Until.END_OF_TURN;
+        }
+        if (scriptYield.isActive() && !spec.has(CommandFlag.ALLOW_BUSY)) {
+            // EXEC also gets -BUSY, although its commands were queued before the script began.
+            throw node.scripts().busy();
+        }
+        if (admission.isParked(client, flags, burst.lastNanos)) {
+            return BlockReason.Until.END_OF_PAUSE;
+        }
+        if (mayWait(client, spec) && !client.isRetrying() && outputRoom.postpones(client, flags.isData())) {
+            return BlockReason.Until.REPLIES_HAVE_LEFT;
+        }
+        if (mayWrite(flags)
+                && mayWait(client, spec)
+                && !client.isRetrying()
+                && !client.isControl()
+                && memoryLimits.writeThrottle().holds(request)) {
+            return BlockReason.Until.MEMORY_IS_FREE;
+        }
+        return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_TURN : null;
+    }
+
+    private static boolean mayWait(Client client, CommandSpec spec) {
+        return !client.isReplica()
+                && !client.isUpstream()
+                && !spec.has(CommandFlag.NO_AUTH)
+                && !spec.has(CommandFlag.STEERS);
+    }
+
+    private static boolean mayWrite(EffectiveFlags flags) {
+        return !flags.isQueued()
+                && (flags.has(CommandFlag.WRITE)
+                        || (flags.has(CommandFlag.RUNS_SCRIPT) && flags.has(CommandFlag.MAY_REPLICATE)));
+    }
+
+
+
+    private static boolean runsScript(Client client, EffectiveFlags flags) {
+        return flags.has(CommandFlag.RUNS_SCRIPT) && !flags.isQueued() && !client.isUpstream();
+    }
+
+    private static void queue(Client client, CommandSpec spec, Request request, RespWriter reply) {
+        if (spec.has(CommandFlag.NO_MULTI)) {
+            throw new ErrorReply("ERR Command not allowed inside a transaction");
+        }
+        client.lastCommand(spec);
+        Objects.requireNonNull(client.transaction()).queue(spec, request);
+        reply.simple("QUEUED");
+    }
+
+
+
+    public void betweenIterations(boolean value) {
+        scriptYield.betweenIterations(value);
+        burst.invocation.releaseRequest();
+        burst.nested.releaseRequest();
+        scripted.releaseRequest();
+    }
+
+
+
+
+
+
+
+
+
+
+
+public ScriptYield scriptYield() { return scriptYield; }
+
+private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; burst = new Burst(); readClocks(); try { requests.run(); } finally { burst = interrupted; } }
+
+    CommandLookup lookup() {
+        return lookup;
+    }
+
+    /// Runs a command called by a script. Its duration also counts toward the script's.
+    ///
+    /// @return the monotonic time at which the command ended
+    long runForScript(Client client, Command command, Request request, RespWriter reply) {
+        long began = burst.lastNanos;
+        int mark = reply.length();
+        burst.lastNanos = clock.nanos();
+        call(client, command, command.spec(), request, reply, scripted);
+        long ended = burst.lastNanos;
+        burst.lastNanos = began;
+        if (reply.length() == mark) {
+            reply.nil();
+        }
+        return ended;
+    }
+
+    private void call(Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
+        client.lastCommand(spec);
+        // Each queued command gets here separately, so EXEC's combined flags are not needed.
+        burst.touchedData |= spec.isData();
+        CommandHandler handler = command.handler();
+        if (handler == null) {
+            throw ErrorReply.wrongArity(spec.name());
+        }
+        in.begin(client, spec, request, reply, burst.nowMillis, burst.lastNanos);
+        if (!in.equals(burst.invocation)) {
+            in.inTransaction();
+        }
+        if (spec.has(CommandFlag.RUNS_SCRIPT)) {
+            // MONITOR shows a script before the commands that it calls.
+            monitors.show(in, request);
+        }
+        node.stats().commandsProcessed++;
+        int replyMark = reply.length();
+        try {
+            // Check memory for every write, not only DENYOOM ones: even EXPIRE and RENAME allocate temporarily.
+            if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
+                throw ErrorReply.memoryRefused();
+            }
+            if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) { timeLimit.beforeQueuedRead(in); } run(handler, in, reply);
+        } catch (ErrorReply failed) {
+            // Side effects from before the failure, such as deleting an expired key, remain.
+            failures.fail(in, replyMark, failed.text());
+        } catch (MemoryRefusedException refused) {
+            failures.fail(in, replyMark, ErrorReply.memoryRefused().text());
+        } catch (RespOverflowException tooLarge) {
+            failures.fail(in, replyMark, CommandFailures.TOO_LARGE);
+            if (tooLarge.wantedBytes() > maxOutputBytes) {
+                failures.closeForOutputLimit(client);
+            }
+        }
+        finish(client, spec, request, in);
+    }
+
+    /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
+    /// client will be disconnected anyway. Writes always finish, and later push messages are not subject to this
+    /// cap.
+    private void run(CommandHandler handler, Invocation in, RespWriter reply) {
+        boolean mayBeGivenUp =
+                in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(reply);
+        reply.begin(mayBeGivenUp ? maxOutputBytes : Integer.MAX_VALUE);
+        try {
+            handler.run(in);
+        } finally {
+            reply.begin(Integer.MAX_VALUE);
+        }
+    }
+
+    /// Reserves memory for the request's arguments, which is all that most commands add to the data set.
+    private boolean hasMemoryFor(Request request) {
+        if (request.hasOffHeap()) {
+            return memoryLimits.pressure().isWithinCeiling(request.argumentBytes())
+                    && node.keyspace().prepare(request.heapBytes(), request.count());
+        }
+        int last = request.count() - 1;
+        int bytes = request.offset(last) + request.length(last) - request.offset(0);
+        return node.keyspace().prepare(bytes, request.count());
+    }
+
+    private void finish(Client client, CommandSpec spec, Request request, Invocation in) {
+        node.keyspace().endCommand();
+        if (in.changes().areAny()) { node.watches().afterWrite(spec, request, in.database()); }
+        if (spec.has(CommandFlag.READONLY) && !spec.has(CommandFlag.RUNS_SCRIPT)) {
+            node.invalidations().recordRead(client, spec, request);
+        }
+        node.stats().dirty += in.dirty();
+        if (!client.isRetrying() && !spec.has(CommandFlag.SKIP_MONITOR)) {
+            monitors.show(in, request);
+        }
+        propagation.gather(in);
+        if (!client.isUpstream()) {
+            if (!scriptYield.isActive() && (in.dirty() > 0 || propagation.hasGathered())) {
+                progress.changed();
+            }
+            // On a writable replica, keys written by its own clients must expire locally. The WRITE check excludes
+            // PFCOUNT, which only updates its cached cardinality.
+            if (in.dirty() > 0
+                    && spec.has(CommandFlag.WRITE)
+                    && node.replication().isReplica()) {
+                expiry.markLocallyWritten(in);
+            }
+        }
+        long now = clock.nanos();
+        long took = now - burst.lastNanos;
+        burst.lastNanos = now;
+        if (!client.isRetrying()) {
+            spec.stats().called(took, tracksLatencies);
+            node.latency().commandTook(spec, took, burst.nowMillis);
+        }
+        long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
+        boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
+        // MIGRATE runs a second time when the other server has answered: it is logged only once.
+        if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG) && client.transferred() == null) {
+            node.slowLog()
+                    .add(
+                            in,
+                            request,
+                            burst.nowMillis / 1000,
+                            took / 1000,
+                            node.settings().whole(Directives.SLOWLOG_MAX_LENGTH));
+        }
+    }
+
+    /// EXEC: runs the queued commands, with one reply each.
+    public void runTransaction(Invocation exec, Transaction transaction) {
+        Client client = exec.client();
+        long dirty = 0;
+        for (Transaction.Queued queued : transaction.commands()) {
+            scriptYield.requireMayChange();
+            if (queued.spec().has(CommandFlag.CHANGES_ROLE)) {
+                // Propagate the earlier writes before the role changes.
+                propagation.commit(false);
+            }
+            int mark = exec.reply().length();
+            ErrorReply denied = node.access().denialOfQueued(client, queued.spec(), queued.request());
+            if (denied != null) {
+                failures.recordError(client, queued.spec(), queued.request(), denied.text());
+                exec.reply().replaceWithError(mark, denied.text());
+                continue;
+            }
+            Command command = lookup.find(client, queued.request()); call(client, command, queued.spec(), queued.request(), exec.reply(), burst.nested);
+            if (exec.reply().length() == mark && !burst.muted.isDiscarded(exec.reply())) {
+                // CLIENT REPLY and REPLCONF may send no reply, which would misalign the EXEC array.
+                exec.reply().nil();
+            }
+            if (client.isUpstream()) {
+                // Replies to the upstream are discarded; accumulating them could exceed the reply limit.
+                exec.reply().truncate(mark);
+            }
+            dirty += burst.nested.dirty();
+        }
+        exec.changed(dirty);
+        // The queued commands were propagated individually.
+        exec.propagateNothing();
+        node.stats().dirty -= dirty;
+    }
+}

@@ -1,0 +1,60 @@
+package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.function.Consumer;
+
+/// CLIENT REPLY OFF and SKIP: discards command replies. Push messages, including subscription confirmations, are still
+/// delivered.
+final class MutedReplies {
+    private final RespWriter muted;
+
+    /// Uses the normal reply limits, because a discarded reply takes as much heap as a sent one.
+    MutedReplies(MemoryLimits memoryLimits) {
+        this.muted = memoryLimits.newReplies(512);
+    }
+
+    /// Whether `reply` is the buffer for discarded replies.
+    boolean isDiscarded(RespWriter reply) {
+        return reply.equals(muted);
+    }
+
+    /// Writes a deferred reply, unless the client has turned replies off.
+    void answer(Client client, RespWriter reply, Consumer<RespWriter> answer) {
+        boolean isMuted = client.replyMode() != Client.ReplyMode.ON;
+        answer.accept(isMuted ? mute(client) : reply);
+        if (isMuted) {
+            advanceReplyMode(client, reply, true);
+        }
+    }
+
+    /// Returns the scratch buffer for a reply that will be discarded.
+    RespWriter mute(Client client) {
+        muted.clear();
+        muted.protocol(client.protocol());
+        return muted;
+    }
+
+    /// Advances the reply mode after a request, since SKIP applies to one request only.
+    void advanceReplyMode(Client client, RespWriter reply, boolean wasMuted) {
+        switch (client.replyMode()) {
+            // CLIENT REPLY ON itself gets a reply.
+            case ON -> passOn(wasMuted ? muted.length() : 0, reply);
+            case OFF -> {}
+            case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
+            case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
+        }
+        muted.clear(); // do not keep a large reply on the heap
+    }
+
+    /// Copies the muted reply to the real output. It may be a whole EXEC reply, so it can overflow the buffer.
+    private void passOn(int bytes, RespWriter reply) {
+        try {
+            reply.raw(muted.buffer(), 0, bytes);
+        } catch (RespOverflowException _) {
+            reply.replaceWithError(reply.length(), CommandFailures.TOO_LARGE);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+/// Looks up, admits and executes requests and scripts.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [Dispatcher] | looks up, admits and executes a request |
+/// | [ScriptYield] | re-entry into the dispatcher while a long script yields |
+/// | `RequestProgress` | handles the demotion of a master during a script |
+/// | [CommandLookup] | resolves a request to its command |
+/// | [CommandFailures] | handles rejected and failed commands |
+/// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
+/// | [PipelinePrefetcher] | prefetches the keys of pipelined requests |
+/// | [Admission] | decide whether the server's state allows a command |
+/// | [ScriptWatch] | supervises a long script |
+/// | `ScriptQuarantine` | rejects a repeat of a call that was killed for running too long |
+/// | [Scripts], `ScriptRun` | Lua scripts, their command calls and their memory |
+/// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
+/// | [Monitors] | MONITOR |
+/// | [CommandTimeLimit] | kills a slow command before it causes a failover |
+@NullMarked
+package io.redisreplicaset.datanode.engine.dispatch;
+
+import org.jspecify.annotations.NullMarked;

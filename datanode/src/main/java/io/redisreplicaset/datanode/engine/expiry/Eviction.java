@@ -1,0 +1,155 @@
+package io.redisreplicaset.datanode.engine.expiry;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
+import io.redisreplicaset.datanode.engine.port.Environment;
+
+import io.redisreplicaset.datanode.command.LatencyMonitor;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
+import io.redisreplicaset.datanode.keyspace.EvictionPool;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Enforces `maxmemory` by evicting keys according to `maxmemory-policy`, and reports when no key is evictable. Only a
+/// master evicts, or a standalone replica with `replica-ignore-maxmemory no`.
+public final class Eviction {
+    /// The number of keys evicted between clock checks.
+    private static final int KEYS_PER_BATCH = 16;
+
+    /// Background eviction pauses when the unsent replication stream exceeds the backlog size by this much.
+    private static final long MAX_UNSENT_BYTES = 1 << 20;
+
+    private final MemoryUse use;
+    private final WriteThrottle throttle;
+    private final ReplicationStream stream;
+    private final BooleanSupplier isLoading;
+    private final Keyspace keyspace;
+    private final Settings settings;
+    private final Propagation propagation;
+    private final NodeStats stats;
+    private final LatencyMonitor latency;
+    private final ServerDeletions deletions;
+    private final Clock clock;
+    private final BooleanSupplier deletionsSuspended;
+    private final EvictionPool pool;
+    private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
+    private boolean isBehind;
+
+    /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
+    public Eviction(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryLimits memoryLimits, ServerDeletions deletions, BooleanSupplier deletionsSuspended, EnginePorts ports, PauseGate pause) {
+        this.use = memoryLimits.use();
+        this.throttle = memoryLimits.writeThrottle();
+        this.stream = writePath.stream();
+        this.isLoading = dataset.state()::isLoading;
+        this.keyspace = dataset.keyspace();
+        this.settings = env.settings();
+        this.propagation = writePath.propagation();
+        this.stats = diagnostics.stats();
+        this.latency = diagnostics.latency();
+        this.deletions = deletions;
+        this.clock = env.clock();
+        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(env.settings(), env.clock(), dataset.state(), dataset.loadProgress(), ports, pause);
+        // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
+        this.pool = new EvictionPool(
+                dataset.keyspace(), new SplittableRandom(env.clock().nanos()));
+    }
+
+    private static boolean evictsAsReplica(Settings settings, Clock clock, DatasetState datasetState, LoadProgress loadProgress, EnginePorts ports, PauseGate pause) {
+        return !settings.isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
+                && ports.replication().isReplica()
+                && !ports.membership().isMember()
+                && !datasetState.isLoading()
+                && !loadProgress.isUnderWay()
+                && !pause.isPaused(clock.unixMillis());
+    }
+
+    /// Evicts keys until memory is within `maxmemory` or the time budget is spent. Call only between requests, because
+    /// it propagates all buffered writes.
+    ///
+    /// @return false if memory is over the limit and no key is evictable
+    public boolean evictIfNeeded() {
+        boolean hasRoom = true;
+        isBehind = false;
+        if (use.isOverLimit()) {
+            hasRoom = deletionsSuspended.getAsBoolean() || evict();
+            use.full(!hasRoom);
+            stats.excess(use.isOverLimit(), clock.nanos());
+        } else if (stats.isInExcess()) {
+            stats.excess(false, clock.nanos());
+        }
+        throttle.evicting(isBehind);
+        return hasRoom;
+    }
+
+    /// Whether [#evictIfNeeded] ran out of time and should continue immediately. It does not during a load, or while
+    /// replicas lag behind the deletions and risk a disconnect. A write that waits for eviction takes priority over
+    /// the replicas.
+    public boolean hasPendingWork() {
+        return isBehind
+                && (stream.allocatedBytes() <= stream.capacityBytes() + MAX_UNSENT_BYTES || throttle.hasHeldWrite())
+                && !isLoading.getAsBoolean();
+    }
+
+    private boolean evict() {
+        EvictionPolicy present = EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY));
+        if (present != policy) {
+            policy = present;
+            pool.clear();
+        }
+        int samples = (int) settings.whole(Directives.MAX_MEMORY_SAMPLES);
+        long began = clock.nanos();
+        long deadline = began + timeBudgetNanos(settings.whole(Directives.EVICTION_TENACITY));
+        boolean found = true;
+        do {
+            for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(); i++) {
+                found = freeSomething(samples);
+            }
+        } while (found && shouldContinue() && clock.nanos() - deadline < 0);
+        isBehind = found && shouldContinue();
+        latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
+        return found;
+    }
+
+    /// Whether to keep evicting. Eviction pauses while the AOF is congested, as client writes do.
+    private boolean shouldContinue() {
+        return use.isOverLimit() && !deletions.waitForDisk();
+    }
+
+    /// The time budget for a `maxmemory-eviction-tenacity`, as in Redis: 0.5 ms by default, unlimited at 100.
+    static long timeBudgetNanos(long tenacity) {
+        if (tenacity <= 10) {
+            return tenacity * 50_000;
+        }
+        return tenacity < 100 ? (long) (500_000 * Math.pow(1.15, tenacity - 10.0)) : Long.MAX_VALUE / 2;
+    }
+
+    private boolean freeSomething(int samples) {
+        if (keyspace.hasPendingLazyFree()) {
+            keyspace.lazyFreeStep();
+            return true;
+        }
+        EvictionPool.@Nullable Victim victim = pool.next(policy, samples);
+        if (victim != null) {
+            deletions.evicted(victim.database(), victim.key());
+            propagation.commit(true);
+            stats.evictedKeys++;
+        }
+        keyspace.endCommand();
+        return victim != null;
+    }
+}

@@ -1,0 +1,65 @@
+package io.redisreplicaset.datanode.engine.info;
+
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+/// The `instantaneous_*` rates of INFO, over the last 1.5 seconds at ten samples per second.
+final class InstantaneousMetrics {
+    private static final int SAMPLES = 16;
+
+    private final NodeStats stats;
+    private final long[] nanos = new long[SAMPLES];
+    private final long[] commands = new long[SAMPLES];
+    private final long[] input = new long[SAMPLES];
+    private final long[] output = new long[SAMPLES];
+    private final long[] replicationInput = new long[SAMPLES];
+    private final long[] replicationOutput = new long[SAMPLES];
+    private int taken;
+
+    InstantaneousMetrics(NodeStats stats) {
+        this.stats = stats;
+    }
+
+    void sample(long nowNanos) {
+        int slot = taken++ % SAMPLES;
+        nanos[slot] = nowNanos;
+        commands[slot] = stats.commandsProcessed;
+        input[slot] = stats.netInputBytes;
+        output[slot] = stats.netOutputBytes;
+        replicationInput[slot] = stats.replicationInputBytes;
+        replicationOutput[slot] = stats.replicationOutputBytes;
+    }
+
+    long commandsPerSecond() {
+        return perSecond(commands);
+    }
+
+    String inputKilobytesPerSecond() {
+        return kilobytes(perSecond(input));
+    }
+
+    String outputKilobytesPerSecond() {
+        return kilobytes(perSecond(output));
+    }
+
+    String replicationInputKilobytesPerSecond() {
+        return kilobytes(perSecond(replicationInput));
+    }
+
+    String replicationOutputKilobytesPerSecond() {
+        return kilobytes(perSecond(replicationOutput));
+    }
+
+    private long perSecond(long[] samples) {
+        if (taken < 2) {
+            return 0;
+        }
+        int newest = (taken - 1) % SAMPLES;
+        int oldest = taken <= SAMPLES ? 0 : taken % SAMPLES;
+        long elapsed = nanos[newest] - nanos[oldest];
+        return elapsed <= 0 ? 0 : Math.max(0, (samples[newest] - samples[oldest]) * 1_000_000_000L / elapsed);
+    }
+
+    private static String kilobytes(long bytes) {
+        return String.format(java.util.Locale.ROOT, "%.2f", bytes / 1024.0);
+    }
+}

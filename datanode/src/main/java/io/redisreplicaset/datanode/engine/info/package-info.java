@@ -1,0 +1,10 @@
+/// The INFO command's report.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [InfoReport], [MemoryInfoSection] | INFO; its memory section |
+/// | `InstantaneousMetrics`, `CpuTime`, [EventLoopTimer] | rates, CPU time and the longest iteration, for INFO |
+@NullMarked
+package io.redisreplicaset.datanode.engine.info;
+
+import org.jspecify.annotations.NullMarked;

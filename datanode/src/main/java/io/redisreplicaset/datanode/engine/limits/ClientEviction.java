@@ -1,0 +1,123 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientLine;
+import io.redisreplicaset.datanode.config.BytesOrPercent;
+import io.redisreplicaset.datanode.config.Directives;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Enforces `maxmemory-clients` by disconnecting the clients that use the most memory. Also evicts clients under
+/// [MemoryPressure]; `CLIENT NO-EVICT` clients are then evicted last instead of never.
+public final class ClientEviction implements MemoryPressure.Clients {
+    /// The floor for `maxmemory-clients`. A lower limit would evict every client, even the one that tries to raise it.
+    private static final long MIN_BYTES = 128 * 1024;
+
+    private static final long STALLED_UPLOAD_MILLIS = 5000;
+
+    private final Environment env; private final NodeStats stats; private final ClientRegistry clients;
+    private final MemoryUse use;
+    private final Consumer<Client> remover;
+
+    /// @param remover closes a client's connection, and forgets the client at once
+    public ClientEviction(Environment env, NodeStats stats, MemoryUse memoryUse, ClientRegistry clients, Consumer<Client> remover) {
+        this.env = env; this.stats = stats; this.clients = clients;
+        this.use = memoryUse;
+        this.remover = remover;
+    }
+
+    /// Evicts clients if the limit is exceeded. Call after flushing output, so that only unsent bytes count.
+    public void keepWithinLimit() {
+        BytesOrPercent configured = env.settings().get(Directives.MAX_MEMORY_CLIENTS);
+        if (configured.isNone()) {
+            return;
+        }
+        long max = Math.max(MIN_BYTES, configured.bytesOf(use.maxBytes()));
+        if (use.clientBytes() <= max) {
+            return;
+        }
+        use.recountClients();
+        if (use.clientBytes() > max) {
+            evict(max);
+        }
+    }
+
+    private void evict(long max) {
+        List<Client> largestFirst = clients.all().stream()
+                .filter(ClientEviction::isEvictable)
+                .sorted(Comparator.comparingLong(Client::countedBytes).reversed())
+                .toList();
+        for (Client client : largestFirst) {
+            if (use.clientBytes() <= max) {
+                return;
+            }
+            env.log()
+                    .notice("Evicting client: "
+                            + ClientLine.of(client, env.clock().unixMillis()));
+            stats.evictedClients++;
+            remover.accept(client);
+        }
+    }
+
+    @Override
+    public boolean closeLargest(long wantedBytes, long minBytes) {
+        return closeLargest(wantedBytes, client -> bytesOf(client) >= minBytes);
+    }
+
+    @Override
+    public boolean closeLargestStuck(long wantedBytes, long minBytes) {
+        return closeLargest(
+                wantedBytes, client -> client.connection().pendingBytes() >= minBytes || hasStalledUpload(client));
+    }
+
+    private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge) {
+        use.recountClients();
+        List<Client> largestFirst = clients.all().stream()
+                .filter(client -> client.isOrdinary() && !client.isRunning() && isLarge.test(client))
+                .sorted(Comparator.comparing(Client::isNoEvict).thenComparingLong(client -> -bytesOf(client)))
+                .toList();
+        long freed = 0;
+        for (int i = 0; i < largestFirst.size() && freed <= Math.max(0, wantedBytes); i++) {
+            Client client = largestFirst.get(i);
+            freed += bytesOf(client);
+            env.log()
+                    .warning("Closing client id=" + client.id() + " addr="
+                            + client.connection().remoteAddress() + ": memory is short, and its buffers take "
+                            + bytesOf(client) + " bytes. Fix that client, or raise " + MemoryBudget.LIMIT_NAME);
+            stats.evictedClients++;
+            remover.accept(client);
+            client.connection().discardInput();
+        }
+        return !largestFirst.isEmpty();
+    }
+
+    private static long bytesOf(Client client) {
+        return client.countedBytes()
+                + client.connection().sharedOutputBytes()
+                + (client.blockReason() instanceof BlockReason.Postponed wait
+                        ? wait.request().argumentBytes()
+                        : 0);
+    }
+
+    private boolean hasStalledUpload(Client client) {
+        return client.connection().freeInputBytes() > 0
+                && client.countedBytes() >= SharedBytes.MIN_BYTES
+                && !client.isBlocked()
+                && env.clock().unixMillis() - client.lastInteractionMillis() > STALLED_UPLOAD_MILLIS;
+    }
+
+    /// Whether the client may be evicted. Coordinator, peer and upstream connections are exempt.
+    private static boolean isEvictable(Client client) {
+        return client.kind() == Client.Kind.NORMAL
+                && !client.isNoEvict()
+                && !client.isControl()
+                && client.countedBytes() > 0;
+    }
+}

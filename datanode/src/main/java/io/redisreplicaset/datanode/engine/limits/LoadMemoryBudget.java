@@ -1,0 +1,28 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+import java.util.Locale;
+
+/// The memory available for loading a data set.
+///
+/// @param usedBytes the memory used by the current data set
+/// @param maxBytes the effective `maxmemory`
+/// @param mostBytes the largest data set that the process can safely hold: a load may exceed `maxmemory`, as in Redis
+public record LoadMemoryBudget(long usedBytes, long maxBytes, long mostBytes) {
+    /// Whether `bytes` fit alongside the current data within `maxmemory`, which leaves snapshots their headroom.
+    public boolean fitsAlongside(long bytes) {
+        return bytes <= maxBytes - usedBytes;
+    }
+
+    /// The error message for a data set that does not fit, with the memory limit that it needs.
+    ///
+    /// @param neededBytes the estimated total size of the data set
+    public String refusal(long neededBytes) {
+        return "the data needs " + (neededBytes > mostBytes ? "about " + megabytes(neededBytes) : "more memory")
+                + ", and this node has " + megabytes(mostBytes) + " for it. Raise " + MemoryBudget.LIMIT_NAME
+                + " to at least " + MemoryBudget.limitMibFor(Math.max(neededBytes, mostBytes)) + "Mi";
+    }
+
+    private static String megabytes(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MB", bytes / 1024.0 / 1024.0);
+    }
+}

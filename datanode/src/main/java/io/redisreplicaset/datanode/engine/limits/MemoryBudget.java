@@ -1,0 +1,101 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+/// The limits derived from the memory of the container or the machine.
+///
+/// ```
+///   0                       maxData    ceiling      load    usable     limit
+///   |-------- maxmemory -------|-----------|----------|--------|-- JVM --|
+/// ```
+///
+/// Only the JVM's part is reserved. Data, fragmentation, copy-on-write blocks, the heap and all buffers share `usable`,
+/// and [MemoryPressure] keeps their sum within it. Since `ceiling < load`, a data node can load any data set that a
+/// node of the same size has acknowledged.
+///
+/// @param limitBytes the memory that the process may use
+/// @param isContainer whether that is a cgroup limit rather than the whole machine
+/// @param loadBytes the largest data set that a restart, a full sync or a restore accepts
+/// @param ceilingBytes the size to which a running command, script or transaction may grow the data set
+/// @param maxDataBytes the largest safe `maxmemory`
+/// @param defaultDataBytes `maxmemory` if none is configured
+public record MemoryBudget(
+        long limitBytes,
+        boolean isContainer,
+        long usableBytes,
+        long loadBytes,
+        long ceilingBytes,
+        long maxDataBytes,
+        long defaultDataBytes) {
+    /// How messages name the setting that gives a data node more memory.
+    public static final String LIMIT_NAME = "the memory limit (spec.resources.limits.memory in Kubernetes)";
+
+    private static final long MIB = 1 << 20;
+
+    /// Reserved for JVM code, classes, stacks and compilers, and for dirty pages of files being written.
+    private static final long JVM_BYTES = 80 * MIB;
+
+    /// Page tables and the allocator's metadata take up to 1/64 of the limit.
+    private static final int METADATA_DIVISOR = 64;
+
+    /// The heap and buffer memory that a data node needs while loading.
+    private static final long LOADER_BYTES = 32 * MIB;
+
+    /// The memory limit must be at least 1.2 times `maxmemory` plus this fixed overhead.
+    private static final long FIXED_BYTES = 160 * MIB;
+
+    /// A command may exceed `maxmemory` by 1/16 of the limit, which is more than the largest value.
+    private static final int OVERSHOOT_DIVISOR = 16;
+
+    /// Outside a container, this much of the machine's memory is set aside, in addition to the Java heap and
+    /// network buffers, when computing the default `maxmemory`.
+    private static final long MACHINE_RESERVE_BYTES = 96 * MIB;
+
+    private static final long MAX_MARGIN_BYTES = 8 * MIB;
+
+    public static MemoryBudget ofContainer(long limitBytes) {
+        return of(limitBytes, true, Long.MAX_VALUE);
+    }
+
+    /// The budget without a container limit. Other processes share the machine, so the default `maxmemory` is less
+    /// than half of its memory.
+    public static MemoryBudget ofMachine(long machineBytes, BufferLimits buffers) {
+        long rest = machineBytes - buffers.heapBytes() - buffers.bufferBytes() - MACHINE_RESERVE_BYTES;
+        return of(machineBytes, false, Math.max(rest, machineBytes / 8) / 4 * 3);
+    }
+
+    private static MemoryBudget of(long limit, boolean isContainer, long defaultData) {
+        long usable = limit - JVM_BYTES - limit / METADATA_DIVISOR;
+        long maxData = Math.max(MIB, (limit - FIXED_BYTES) * 5 / 6);
+        long ceiling = maxData + limit / OVERSHOOT_DIVISOR;
+        return new MemoryBudget(
+                limit, isContainer, usable, usable - LOADER_BYTES, ceiling, maxData, Math.min(maxData, defaultData));
+    }
+
+    /// A budget for the store alone, with nothing set aside for the process.
+    public static MemoryBudget ofStore(long bytes) {
+        return new MemoryBudget(bytes, false, bytes, bytes, bytes / 8 * 7, bytes / 4 * 3, bytes / 4 * 3);
+    }
+
+    /// The smallest container limit, in MiB, that allows this `maxmemory`.
+    public static long limitMibFor(long dataBytes) {
+        return Math.ceilDiv(dataBytes + Math.ceilDiv(dataBytes, 5) + FIXED_BYTES, MIB);
+    }
+
+    /// The effective `maxmemory` for a configured value; 0 selects the default.
+    public long maxMemoryFor(long configured) {
+        return configured == 0 ? defaultDataBytes : Math.min(configured, maxDataBytes);
+    }
+
+    public long reservedBytes() {
+        return limitBytes - usableBytes;
+    }
+
+    /// Memory that is kept free for the small allocations between two measurements.
+    long marginBytes() {
+        return Math.min(MAX_MARGIN_BYTES, usableBytes / 20);
+    }
+
+    /// With less free memory than this, garbage is reclaimed and writers wait for it.
+    long lowWaterBytes() {
+        return marginBytes() + usableBytes / 32;
+    }
+}

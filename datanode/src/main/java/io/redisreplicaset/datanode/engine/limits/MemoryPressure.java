@@ -1,0 +1,302 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.port.Clock;
+
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the process within its [MemoryBudget]. Large allocations ask here first, and everything else is measured every
+/// millisecond. When memory runs short it is recovered in this order, each step only if those before were not enough:
+///
+/// 1. Free deleted values and collect garbage. Meanwhile the [WriteThrottle] holds writers back.
+/// 2. Close the clients with large buffers.
+/// 3. End the running snapshot, which is retried later.
+/// 4. Disconnect the replicas that are furthest behind.
+/// 5. Close the clients with small buffers.
+/// 6. Evict keys or refuse writes below `maxmemory`.
+///
+/// A client's own request causes only steps 1 and 3, a large argument also closes stuck clients, and then it is
+/// refused. The replication stream and a load outrank clients, and cause all steps but the last.
+public final class MemoryPressure implements Memory.Guard {
+    private static final long MEASURE_NANOS = 1_000_000;
+
+    /// An allocation of this size or more must leave the memory budget's safety margin free; a smaller one may use it.
+    private static final long LARGE_BYTES = 256 * 1024;
+
+    /// Clients with buffers of this size are disconnected first when memory is short. It exceeds the input that a
+    /// well-behaved client can accumulate while the [WriteThrottle] delays it.
+    private static final long LARGE_CLIENT_BYTES = 2L * Connection.MAX_BYTES_AHEAD;
+
+    private static final long SMALL_CLIENT_BYTES = 16 * 1024;
+
+    /// The backoff after failing to recover enough memory. An immediate retry would only waste main thread time.
+    private static final long RETRY_NANOS = 100_000_000;
+
+    /// Clients force at most one garbage collection in this time, or a pipeline of large reads would cause thousands.
+    private static final long FORCED_PAUSE_NANOS = 500_000_000;
+
+    /// Disconnects clients to free their buffers.
+    interface Clients {
+        /// Disconnects the largest clients that use at least `minBytes` each, until `wantedBytes` are freed.
+        ///
+        /// @return whether any client was disconnected
+        boolean closeLargest(long wantedBytes, long minBytes);
+
+        /// Like `closeLargest`, but only for clients with at least `minBytes` of unread output or a stalled large
+        /// upload.
+        default boolean closeLargestStuck(long wantedBytes, long minBytes) {
+            return false;
+        }
+    }
+
+    private final MemoryUse use;
+    private final Keyspace keyspace;
+    private final Memory memory;
+    private final FreeHeap heap;
+    private final Clock clock;
+    private Clients clients = (_, _) -> false;
+    private BooleanSupplier dropLaggingReplica = () -> false;
+    private BooleanSupplier isApplyingOrLoading = () -> false;
+    private long nextMeasureNanos;
+    private long nextDefragNanos;
+    private long nextForcedNanos;
+
+    public MemoryPressure(MemoryUse use, Keyspace keyspace, FreeHeap heap, Clock clock) {
+        this.clock = clock;
+        this.nextForcedNanos = clock.nanos();
+        this.use = use;
+        this.keyspace = keyspace;
+        this.memory = keyspace.memory();
+        this.heap = heap;
+        this.nextMeasureNanos = clock.nanos();
+        this.nextDefragNanos = clock.nanos();
+    }
+
+    /// @param outranksClients whether the current allocation is for the replication stream or a load
+    public void connect(Clients closer, BooleanSupplier outranksClients) {
+        clients = closer;
+        isApplyingOrLoading = outranksClients;
+        memory.guard(this);
+    }
+
+    /// @param dropper disconnects the replica that is furthest beyond the backlog, and returns false if there is none
+    public void dropsReplicasBy(BooleanSupplier dropper) {
+        dropLaggingReplica = dropper;
+    }
+
+    /// Measures and recovers memory if that is due. Must be called between commands.
+    public void poll(long nowNanos) {
+        if (nowNanos - nextMeasureNanos < 0) {
+            return;
+        }
+        nextMeasureNanos = nowNanos + MEASURE_NANOS;
+        if (reclaim(use.budget().lowWaterBytes(), false)) {
+            return;
+        }
+        keyspace.beginCompaction(true);
+        if (!recover(use.budget().marginBytes())) {
+            use.lowerDataLimit();
+            nextMeasureNanos = nowNanos + RETRY_NANOS;
+        }
+    }
+
+    // ------------------------------------------------------------------ data
+
+    @Override
+    public boolean affords(long bytes) {
+        if (!isWithinCeiling(bytes)) {
+            return false;
+        }
+        return isPlentiful(bytes) || (isApplyingOrLoading.getAsBoolean() ? recover(bytes) : obtainForClient(bytes));
+    }
+
+    /// Whether the data set may grow by `moreBytes`. Replicated writes are exempt, since the master has checked them,
+    /// and loads have a higher limit.
+    public boolean isWithinCeiling(long moreBytes) {
+        return memory.compactedBytes() + moreBytes <= use.budget().ceilingBytes() || isApplyingOrLoading.getAsBoolean();
+    }
+
+    // ------------------------------------------------------------------ clients
+
+    /// Reserves memory on the heap or in a buffer. It closes no connection, so any code may call it.
+    public boolean reserve(long bytes) {
+        boolean fits = isPlentiful(bytes) || obtainForClient(bytes);
+        if (fits) {
+            use.reserved(bytes);
+        }
+        return fits;
+    }
+
+    public boolean reserveHeap(long bytes) {
+        return heap.has(bytes) && reserve(bytes);
+    }
+
+    /// How much of `wantedBytes` a command may allocate on the heap without another check. Garbage and the running
+    /// snapshot's memory count as reclaimable.
+    long obtainableBytes(long wantedBytes) {
+        long obtainable =
+                use.freeBytes() + memory.heldBySnapshot() + use.process().reclaimableBytes();
+        return Math.min(wantedBytes, Math.max(obtainable, use.budget().marginBytes()));
+    }
+
+    /// How much of `offeredBytes` a script may allocate before it asks again; 0 if not even `wantedBytes`.
+    public long grantToScript(long wantedBytes, long offeredBytes) {
+        use.measure();
+        return offeredBytes >= wantedBytes && reserve(wantedBytes)
+                ? Math.clamp(use.freeBytes() / 4, wantedBytes, offeredBytes)
+                : 0;
+    }
+
+    /// @param earlierBytes the size of the request's earlier off-heap arguments
+    /// @return the off-heap buffer, or null if memory is short
+    public @Nullable SharedBytes allocateArgument(int length, long earlierBytes) {
+        if (earlierBytes + length > use.bufferLimits().requestBytes()) {
+            return null;
+        }
+        SharedBytes bytes = allocateForClient(length);
+        // If memory is short, disconnect clients that have stopped reading or uploading, and retry. Their buffers could
+        // otherwise block all large writes without ever exhausting the budget.
+        return bytes == null && clients.closeLargestStuck(length, LARGE_CLIENT_BYTES) && reclaim(length, true)
+                ? allocateForClient(length)
+                : bytes;
+    }
+
+    public @Nullable
+    SharedBytes allocateForClient(int length) {
+        memory.freeReleased();
+        boolean isWithinCap =
+                memory.detachedBytes() + length <= use.bufferLimits().detachedBytes();
+        return isWithinCap && obtainForClient(length) ? allocate(length) : null;
+    }
+
+    private boolean obtainForClient(long bytes) {
+        boolean isLarge = bytes >= LARGE_BYTES;
+        long wanted = isLarge ? bytes + use.budget().marginBytes() : bytes;
+        if (isFree(wanted)) {
+            return true;
+        }
+        boolean isForced = isLarge && clock.nanos() - nextForcedNanos >= 0;
+        if (isForced) {
+            nextForcedNanos = clock.nanos() + FORCED_PAUSE_NANOS;
+        }
+        // As a last resort, abort the running snapshot. A large request may not abort one that is already a retry, or a
+        // series of them could keep every full sync from finishing.
+        return reclaim(wanted, isForced) || (!(isLarge && memory.isSnapshotRetry()) && endSnapshotFor(wanted));
+    }
+
+    // ------------------------------------------------------------------ the replication stream and the AOF
+
+    /// Allocates off-heap memory for a large argument from the replication stream or the AOF, disconnecting clients
+    /// if needed. Must be called between commands.
+    ///
+    /// @return null only if the data set itself leaves no memory for it
+    public @Nullable SharedBytes allocateForStream(int length) {
+        return obtainForStream(length) ? allocate(length) : null;
+    }
+
+    /// Frees heap for a replicated command, disconnecting clients if needed. Must be called between commands.
+    public void clearHeapForStream(long bytes) {
+        boolean hasClosed = true;
+        while (hasClosed && !heap.has(bytes)) {
+            hasClosed = clients.closeLargest(bytes, SMALL_CLIENT_BYTES);
+        }
+        boolean _ = isPlentiful(bytes) || obtainForStream(bytes);
+    }
+
+    /// Defragments synchronously if memory is low, because replicated commands cannot wait for background
+    /// defragmentation.
+    public void beforeStreamCommand(long nowNanos) {
+        if (use.freeBytes() < use.budget().lowWaterBytes() && nowNanos - nextDefragNanos >= 0) {
+            nextDefragNanos = nowNanos + RETRY_NANOS;
+            boolean _ = reclaim(use.budget().lowWaterBytes(), false)
+                    || defragment(use.budget().lowWaterBytes());
+        }
+    }
+
+    private boolean obtainForStream(long bytes) {
+        long wanted = bytes + use.budget().marginBytes();
+        // Defragment again after recovery, which may have aborted a snapshot that blocked the first attempt.
+        return reclaim(wanted, true) || defragment(wanted) || recover(wanted) || defragment(wanted) || isFree(bytes);
+    }
+
+    // ------------------------------------------------------------------ the steps
+
+    private boolean recover(long bytes) {
+        return reclaim(bytes, bytes > use.budget().marginBytes())
+                || repeat(() -> clients.closeLargest(bytes - use.freeBytes(), LARGE_CLIENT_BYTES), bytes)
+                || repeat(this::endSnapshot, bytes)
+                || repeat(dropLaggingReplica, bytes)
+                || repeat(() -> clients.closeLargest(bytes - use.freeBytes(), SMALL_CLIENT_BYTES), bytes);
+    }
+
+    /// Repeats a recovery step until `bytes` are free or the step can free no more.
+    private boolean repeat(BooleanSupplier step, long bytes) {
+        while (step.getAsBoolean()) {
+            if (reclaim(bytes, true)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Runs pending lazy frees, then a GC if needed, and returns whether `bytes` are free.
+    private boolean reclaim(long bytes, boolean isForced) {
+        if (isFree(bytes)) {
+            return true;
+        }
+        while (use.freeBytes() < bytes && keyspace.hasPendingLazyFree() && !memory.hasSnapshot()) {
+            keyspace.lazyFreeStepDuringCommand();
+        }
+        if (use.freeBytes() < bytes) {
+            use.process().shrink(isForced);
+        }
+        return isFree(bytes);
+    }
+
+    private boolean endSnapshotFor(long bytes) {
+        return use.freeBytes() + memory.heldBySnapshot() >= bytes && repeat(this::endSnapshot, bytes);
+    }
+
+    /// Aborts the running snapshot, unless it holds almost no memory, so that an overfull data node can still save.
+    private boolean endSnapshot() {
+        boolean helps = memory.heldBySnapshot() >= LARGE_BYTES;
+        if (helps) {
+            memory.abortSnapshot();
+        }
+        return helps;
+    }
+
+    private boolean defragment(long bytes) {
+        keyspace.beginCompaction(true);
+        while (keyspace.isCompacting() && !memory.hasSnapshot() && use.freeBytes() < bytes) {
+            keyspace.compact();
+        }
+        return isFree(bytes);
+    }
+
+    /// Whether the last measurement shows enough free memory to skip measuring again.
+    private boolean isPlentiful(long bytes) {
+        return use.freeBytes() - memory.idleBytes() >= bytes + use.budget().lowWaterBytes();
+    }
+
+    /// Measures whether `bytes` are free, returning the store's idle pages to the OS as needed.
+    private boolean isFree(long bytes) {
+        use.measure();
+        while (use.freeBytes() - memory.idleBytes() < bytes && memory.needsPurge()) {
+            memory.purge();
+        }
+        return use.freeBytes() >= bytes;
+    }
+
+    private @Nullable SharedBytes allocate(int length) {
+        try {
+            return keyspace.allocateDetached(length);
+        } catch (MemoryRefusedException _) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,257 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.port.ProcessMemory;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import java.util.OptionalLong;
+
+/// Accounts for memory twice: `used_memory` against `maxmemory`, as in Redis, and the whole process against its
+/// [MemoryBudget].
+public final class MemoryUse {
+    private final Settings settings;
+    private final Memory memory;
+    private final ReplicationStream stream;
+    private final ClientRegistry clients;
+    private BufferLimits bufferLimits = BufferLimits.NONE;
+    private MemoryBudget budget;
+    private ProcessMemory process = ProcessMemory.NONE;
+
+    /// [ProcessMemory#usedBytes] at the last measurement, plus what was reserved since.
+    private long processBytes;
+
+    private boolean isFull;
+    private long maxBytes;
+    private OptionalLong configuredMaxMemory = OptionalLong.empty();
+    private long maxCompactedBytes;
+    private long clientBytes;
+
+    private long peakBytes;
+    private final long startupBytes;
+
+    public MemoryUse(Settings settings, Memory memory, ReplicationStream stream, ClientRegistry clients) {
+        this.settings = settings;
+        this.memory = memory;
+        this.stream = stream;
+        this.clients = clients;
+        this.startupBytes = memory.usedBytes();
+        this.budget = MemoryBudget.ofStore(memory.capacity());
+        budget(budget);
+    }
+
+    /// Applies a new budget. A pod's memory limit can change while it runs.
+    public void budget(MemoryBudget present) {
+        budget = present;
+        maxBytes = bytesOf(configuredBytes());
+        maxCompactedBytes = usualCompactedBytes();
+    }
+
+    public MemoryBudget budget() {
+        return budget;
+    }
+
+    /// The normal limit on the defragmented size of the data set: the largest safe `maxmemory`, plus 1% of the
+    /// memory limit for unused capacity at the end of large values.
+    private long usualCompactedBytes() {
+        return budget.maxDataBytes() + budget.limitBytes() / 100;
+    }
+
+    public void process(ProcessMemory measured) {
+        process = measured;
+    }
+
+    ProcessMemory process() {
+        return process;
+    }
+
+    public void bufferLimits(BufferLimits limits) {
+        bufferLimits = limits;
+    }
+
+    private long bytesOf(long maxMemory) {
+        return Math.min(maxOf(memory.capacity()), budget.maxMemoryFor(maxMemory));
+    }
+
+    /// Records the `maxmemory` configured for the whole replica set. Full syncs are checked against it even if
+    /// CONFIG SET has lowered this node's value.
+    public void configuredMaxMemory(long maxMemory) {
+        configuredMaxMemory = OptionalLong.of(maxMemory);
+    }
+
+    public BufferLimits bufferLimits() {
+        return bufferLimits;
+    }
+
+    /// The largest `maxmemory` for an address space of this capacity, leaving 1/4 for fragmentation and copy-on-write.
+    public static long maxOf(long capacity) {
+        return capacity / 4 * 3;
+    }
+
+    /// Applies `maxmemory`; 0 derives it from the memory available to the process.
+    public void configure() throws ConfigException {
+        long configured = settings.whole(Directives.MAX_MEMORY);
+        long max = maxOf(memory.capacity());
+        if (configured > max && (!budget.isContainer() || budget.maxDataBytes() > max)) {
+            throw new ConfigException(
+                    "this node reserved address space for at most " + max + " bytes of data: restart it with the new maxmemory");
+        }
+        budget(budget);
+    }
+
+    /// `used_memory`. Replica output beyond the backlog size is excluded, because evicting keys would only add to it.
+    public long usedBytes() {
+        return memory.usedBytes() + Math.min(stream.allocatedBytes(), stream.capacityBytes()) + clientBytes;
+    }
+
+    /// The effective `maxmemory`.
+    public long maxBytes() {
+        return maxBytes;
+    }
+
+    /// The value of the `maxmemory` directive; 0 if it is not set.
+    public long configuredBytes() {
+        return settings.whole(Directives.MAX_MEMORY);
+    }
+
+    /// The container's memory limit; 0 without one.
+    public long containerLimitBytes() {
+        return budget.isContainer() ? budget.limitBytes() : 0;
+    }
+
+    /// Whether writes are being rejected with -OOM. It stays true until 1% of `maxmemory` is free; otherwise it
+    /// would flap, because a rejected client's buffers count as used memory only while it sends.
+    public boolean isFull() {
+        return isFull && isNearLimit();
+    }
+
+    private boolean isNearLimit() {
+        return usedBytes() > maxBytes - maxBytes / 100
+                || memory.compactedBytes() > maxCompactedBytes - maxCompactedBytes / 100;
+    }
+
+    /// Records the outcome of an attempt to get below `maxmemory`.
+    public void full(boolean hasFailed) {
+        isFull = hasFailed;
+    }
+
+    /// The limits for loading a snapshot or an AOF.
+    public LoadMemoryBudget loadBudget() {
+        long limit = configuredMaxMemory.isPresent() ? bytesOf(configuredMaxMemory.getAsLong()) : maxBytes;
+        long max = Math.min(memory.capacity(), budget.loadBytes());
+        return new LoadMemoryBudget(memory.usedBytes(), limit, max);
+    }
+
+    /// The memory used by all clients: buffers, queued transactions and stored names.
+    long clientBytes() {
+        return clientBytes;
+    }
+
+    /// Updates the total after a client's buffers changed size or the client disconnected.
+    public void recount(Client client, boolean isGone) {
+        clientBytes += client.recount(isGone);
+    }
+
+    /// Recounts all clients, since their output buffers may have drained.
+    void recountClients() {
+        clients.all().forEach(client -> recount(client, false));
+    }
+
+    /// Whether keys must be evicted or writes rejected. Unused capacity in large values counts too, since
+    /// defragmentation cannot free it.
+    public boolean isOverLimit() {
+        return usedBytes() > maxBytes || memory.compactedBytes() > maxCompactedBytes;
+    }
+
+    /// What is left of the budget; negative if it is exceeded. Free pages that the store still holds count as free.
+    public long freeBytes() {
+        return budget.usableBytes() - memory.takenBytes() - processBytes;
+    }
+
+    /// Counts memory outside the store that is about to be allocated, until the next [#measure].
+    void reserved(long bytes) {
+        processBytes += bytes;
+    }
+
+    /// Brings [#freeBytes] up to date.
+    void measure() {
+        memory.freeReleased();
+        processBytes = process.usedBytes();
+        process.limitHeapGrowth(Math.max(budget.marginBytes(), freeBytes()) / 2);
+        if (maxCompactedBytes < usualCompactedBytes()) {
+            maxCompactedBytes = Math.max(maxCompactedBytes, affordableDataBytes());
+        }
+    }
+
+    /// Lowers the data limit to the memory that the rest of the process leaves free. It rises again as that usage
+    /// falls.
+    void lowerDataLimit() {
+        maxCompactedBytes = affordableDataBytes();
+    }
+
+    /// The data size that fits beside the process's other memory. The low-water mark is subtracted twice: once to
+    /// stay free, and once for unavoidable fragmentation.
+    private long affordableDataBytes() {
+        return Math.min(usualCompactedBytes(), budget.usableBytes() - processBytes - 2 * budget.lowWaterBytes());
+    }
+
+    /// Whether fragmentation takes more than 1/3 of the memory that would be free without it.
+    public boolean isDefragUrgent() {
+        long fragmented = memory.takenBytes() - memory.compactedBytes() - memory.detachedBytes();
+        return fragmented * 2 > freeBytes();
+    }
+
+    /// The copy-on-write memory that the running snapshot, or one that begins now, may hold. It shrinks when the rest
+    /// of the process grows.
+    public long snapshotBudget() {
+        return Math.max(0, memory.heldBySnapshot() + freeBytes() - budget.marginBytes());
+    }
+
+    long peakBytes() {
+        notePeak();
+        return peakBytes;
+    }
+
+    /// A breakdown of the current memory usage.
+    public MemoryUsage usage(Keyspace keyspace, AofBuffer journal) {
+        boolean hasReplicas = clients.all().stream().anyMatch(Client::isReplica);
+        long backlogBytes =
+                hasReplicas ? Math.min(stream.allocatedBytes(), stream.capacityBytes()) : stream.allocatedBytes();
+        long tableBytes = 0;
+        for (Database database : keyspace.databases()) {
+            tableBytes += database.tableBytes() + database.expiryBytes();
+        }
+        return new MemoryUsage(
+                usedBytes(),
+                peakBytes(),
+                startupBytes,
+                backlogBytes,
+                stream.allocatedBytes() - backlogBytes,
+                clientBytes,
+                journal.bytes(),
+                tableBytes,
+                memory.usedBytes(),
+                memory.takenBytes() - memory.detachedBytes(),
+                memory.residentBytes(),
+                ResidentMemory.bytes()
+                        .orElse(memory.residentBytes() + Runtime.getRuntime().totalMemory()));
+    }
+
+    private void notePeak() {
+        peakBytes = Math.max(peakBytes, usedBytes());
+    }
+
+    /// Updates the client total, the peak and the full flag. Call periodically, after flushing output.
+    public void sample() {
+        recountClients();
+        notePeak();
+        isFull = isFull();
+    }
+}

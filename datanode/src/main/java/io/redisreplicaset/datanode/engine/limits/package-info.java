@@ -1,0 +1,19 @@
+/// Memory accounting and limits.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [MemoryLimits], [PropagationBudget] | the memory limits, as one group; the heap for one request's writes |
+/// | [ScriptHeap] | Lua scripts, their command calls and their memory |
+/// | [OutputBufferBudget] | the total output buffer budget; throttles or disconnects clients |
+/// | [MemoryUse] | memory accounting |
+/// | [MemoryBudget], [BufferLimits] | limits derived from the memory limit; caps on each kind of buffer |
+/// | [MemoryPressure] | keeps the process within its budget |
+/// | [WriteThrottle] | holds writes until eviction, defragmentation or a snapshot has caught up |
+/// | [ClientEviction] | `maxmemory-clients`: disconnects the largest clients |
+/// | [LoadMemoryBudget] | the memory budget for loading a data set |
+/// | [FreeHeap] | checks whether a large heap allocation fits |
+/// | `ResidentMemory` | the process's RSS, for INFO |
+@NullMarked
+package io.redisreplicaset.datanode.engine.limits;
+
+import org.jspecify.annotations.NullMarked;

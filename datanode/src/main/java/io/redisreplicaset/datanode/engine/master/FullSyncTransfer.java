@@ -1,0 +1,100 @@
+package io.redisreplicaset.datanode.engine.master;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotTail;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// Sends an RDB file to one replica at the replica's pace, possibly while the file is still being written.
+///
+/// ```
+///   WAITING --first bytes written (all bytes, if the length is sent first)--> SENDING --last byte sent--> SENT
+/// ```
+final class FullSyncTransfer {
+    private final Environment env; private final NodeStats stats;
+    private final ReplicaPeer replica;
+    private final SnapshotTail tail;
+
+    /// The random EOF mark for an RDB that is sent while being written; null for a length-prefixed transfer.
+    private final SnapshotFraming.@Nullable UntilMark mark;
+
+    private boolean isBegun;
+
+    FullSyncTransfer(Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
+        this.env = env; this.stats = stats;
+        this.replica = replica;
+        this.tail = tail;
+        this.mark = isSentWhileWritten ? new SnapshotFraming.UntilMark(env.newId()) : null;
+    }
+
+    ReplicaPeer replica() {
+        return replica;
+    }
+
+    boolean isSentWhileWritten() {
+        return mark != null;
+    }
+
+    /// Whether the RDB is completely written, so that the transfer no longer depends on the snapshot job.
+    boolean isFullyWritten() {
+        return tail.isComplete();
+    }
+
+    /// Sends the available RDB bytes until the connection is full.
+    ///
+    /// @return whether the whole RDB has been sent
+    boolean sendAvailable() {
+        boolean hasWritten = false;
+        while (mayBegin() && replica.output().canTakeMore()) {
+            ByteBuf block = tail.next();
+            if (block == null) {
+                break;
+            }
+            begin();
+            write(block);
+            hasWritten = true;
+        }
+        boolean isSent = isBegun && tail.isConsumed();
+        if (isSent && mark != null) {
+            write(Unpooled.copiedBuffer(mark.mark(), StandardCharsets.ISO_8859_1));
+            hasWritten = true;
+        }
+        if (hasWritten) {
+            replica.output().flush();
+        }
+        return isSent;
+    }
+
+    private boolean mayBegin() {
+        return mark != null || tail.isComplete();
+    }
+
+    private void begin() {
+        if (!isBegun) {
+            isBegun = true;
+            SnapshotFraming framing = mark == null ? new SnapshotFraming.OfLength(tail.length()) : mark;
+            replica.attachedSession().snapshotBegan(framing, env.clock().nanos());
+            write(Unpooled.copiedBuffer(framing.header() + "\r\n", StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private void write(ByteBuf bytes) {
+        stats.replicationOutputBytes += bytes.readableBytes();
+        replica.output().write(bytes);
+    }
+
+    /// The reason why the transfer cannot complete; null if it has not failed.
+    @Nullable
+    String failure() {
+        return tail.failure();
+    }
+
+    void close() {
+        tail.close();
+    }
+}

@@ -1,0 +1,118 @@
+package io.redisreplicaset.datanode.engine.master;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.membership.ReplicaHello;
+import io.redisreplicaset.datanode.replication.PsyncRequest;
+import io.redisreplicaset.datanode.replication.PsyncVerdict;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Optional;
+
+/// Handles PSYNC and SYNC: turns a client into a replica, with a partial resync or a full sync.
+public final class PsyncHandler {
+    private static final int PSYNC_ARGUMENTS = 3;
+
+    private final Clock clock; private final NodeLog log; private final NodeStats stats;
+    private final ReplicationLineage lineage;
+    private final ReplicaRegistry roster;
+    private final SetMembership membership;
+
+    public PsyncHandler(Clock clock, NodeLog log, NodeStats stats, ReplicationLineage lineage, ReplicaRegistry roster, SetMembership membership) {
+        this.clock = clock; this.log = log; this.stats = stats;
+        this.lineage = lineage;
+        this.roster = roster;
+        this.membership = membership;
+    }
+
+    /// @throws ErrorReply the client cannot become a replica now
+    public void sync(Invocation in) {
+        Client client = in.client();
+        if (client.isReplica()) {
+            return;
+        }
+        ReplicaPeer peer = roster.peer(client);
+        boolean hasOwedReplies = in.reply().length() > 0 || client.connection().pendingBytes() > 0;
+        if (hasOwedReplies) {
+            throw new ErrorReply("ERR SYNC and PSYNC are invalid with pending output");
+        }
+        if (peer.wantsNoKeys && !peer.supportsEof) {
+            throw new ErrorReply("ERR Filtered replica requires EOF capability");
+        }
+        boolean bySync = in.count() < PSYNC_ARGUMENTS;
+        // SYNC and rdb-only clients are tools that print or save the data, so hash field TTLs cannot harm them.
+        peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
+        if (roster.isTooOld(peer)) {
+            // On NOMASTERLINK every Redis version logs the message, keeps its data and retries a second later.
+            throw new ErrorReply("NOMASTERLINK The data has hash fields with TTLs, which this replica may not " + "support: use Redis 8.0 or later, or HPERSIST them");
+        }
+        PsyncVerdict verdict =
+                bySync ? new PsyncVerdict.FullSync(PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) : judge(in, peer);
+        if (verdict instanceof PsyncVerdict.Resume(long from) && roster.isTooOldFor(peer, from)) {
+            verdict = new PsyncVerdict.FullSync(PsyncVerdict.Reason.FIELDS_EXPIRED);
+        }
+        switch (verdict) {
+            case PsyncVerdict.Resume(long from) -> resume(peer, from);
+            case PsyncVerdict.FullSync(PsyncVerdict.Reason why) -> beginFullSync(in, peer, bySync, why);
+        }
+    }
+
+    private PsyncVerdict judge(Invocation in, ReplicaPeer peer) {
+        if (!in.request().isLong(2)) {
+            log.warning("Replica " + peer.name() + " asks for synchronization but with a wrong offset");
+            throw ErrorReply.notAnInteger();
+        }
+        String id = in.text(1);
+        if (id.equals("?")) {
+            return lineage.judge(new PsyncRequest.Full());
+        }
+        return ReplicationId.isWellFormed(id)
+                ? lineage.judge(new PsyncRequest.Continue(
+                        new ReplicationId(id), in.request().asLong(2)))
+                : new PsyncVerdict.FullSync(PsyncVerdict.Reason.UNKNOWN_HISTORY);
+    }
+
+    private void resume(ReplicaPeer peer, long from) {
+        roster.attach(peer);
+        peer.resumes(lineage.stream().cursorAt(from), clock.nanos());
+        stats.partialSyncs++;
+        String line = peer.supportsPsync2 ? "+CONTINUE " + lineage.history().id() + "\r\n" : "+CONTINUE\r\n";
+        byte[] bytes = Ascii.bytes(line);
+        peer.client().connection().send(bytes, 0, bytes.length);
+        log
+                .notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from
+                        + ", " + (lineage.offset() - from + 1) + " bytes of backlog to send");
+    }
+
+    private void beginFullSync(Invocation in, ReplicaPeer peer, boolean bySync, PsyncVerdict.Reason why) {
+        ReplicaHello hello = peer.hello;
+        if (hello != null) {
+            boolean saysWhere = !bySync && !in.is(1, "?");
+            Optional<String> refusal =
+                    membership.refusalOfFullSync(hello, saysWhere ? in.request().asLong(2) - 1 : -1);
+            if (refusal.isPresent()) {
+                log.warning("Full sync refused to replica " + peer.name() + ": " + refusal.get());
+                throw new ErrorReply(refusal.get());
+            }
+        }
+        if (why != PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) {
+            stats.refusedPartialSyncs++;
+        }
+        stats.fullSyncs++;
+        log.notice("Full resync requested by replica " + peer.name() + ": " + why.sentence());
+        if (membership.isMember()) {
+            lineage.createBacklogWithCurrentId();
+        } else {
+            lineage.keep();
+        }
+        roster.attach(peer);
+        peer.awaitsSnapshot(bySync, clock.nanos());
+    }
+}

@@ -1,0 +1,63 @@
+package io.redisreplicaset.datanode.engine.master;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The replicas that share one RDB for their full sync, until all their transfers have ended.
+final class ReplicaGroup {
+    private final SharedSnapshotFile file;
+    private final long nextOffset;
+    private final List<FullSyncTransfer> underWay = new ArrayList<>();
+    private final List<ReplicaPeer> served = new ArrayList<>();
+
+    /// @param nextOffset the first replication offset that the snapshot does not include
+    ReplicaGroup(SharedSnapshotFile file, long nextOffset) {
+        this.file = file;
+        this.nextOffset = nextOffset;
+    }
+
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    void add(Environment env, NodeStats stats, ReplicaPeer replica, boolean isSentWhileWritten) {
+        // The empty callback only wakes the main thread, which then continues the transfer.
+        FullSyncTransfer copy = new FullSyncTransfer(env, stats, replica, file.tail(() -> {}), isSentWhileWritten);
+        replica.setTransfer(copy);
+        underWay.add(copy);
+    }
+
+    List<FullSyncTransfer> transfers() {
+        return List.copyOf(underWay);
+    }
+
+    /// Counts the active transfers that stream the RDB while it is written (true), or wait for the complete file
+    /// (false).
+    long count(boolean sentWhileWritten) {
+        return underWay.stream()
+                .filter(copy -> copy.isSentWhileWritten() == sentWhileWritten)
+                .count();
+    }
+
+    void remove(FullSyncTransfer copy, boolean isSent) {
+        copy.close();
+        underWay.remove(copy);
+        if (isSent) {
+            served.add(copy.replica());
+        }
+    }
+
+    /// Replicas that were sent all of the snapshot.
+    List<ReplicaPeer> served() {
+        return List.copyOf(served);
+    }
+
+    /// Whether the replication stream after the snapshot is still retained, so that another replica can join.
+    boolean keepsStream() {
+        return underWay.stream().anyMatch(copy -> copy.replica().cursor() != null);
+    }
+}

@@ -1,0 +1,168 @@
+package io.redisreplicaset.datanode.engine.master;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.membership.ReplicaHello;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.replication.master.CommitFeed;
+import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import org.jspecify.annotations.Nullable;
+
+/// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and stream cursor.
+public final class ReplicaPeer {
+    private final Client client;
+    private final ReplicaOutput output;
+    private final OutputLimitWatch outputLimit = new OutputLimitWatch();
+
+    // The following fields are set by REPLCONF.
+    public int listeningPort;
+    String announcedAddress = "";
+    boolean supportsEof;
+    boolean supportsPsync2;
+    /// Whether the replica is known to support hash field TTLs. Redis 7.4 does, but cannot be told apart from 7.0.
+    boolean supportsFieldTtls;
+
+    /// Schedules the notices that tell this replica which offset a quorum has; null if it does not support them.
+    @Nullable
+    CommitFeed commits;
+
+    boolean wantsSnapshotOnly;
+    boolean wantsNoKeys;
+
+    /// Whether an RDB without keys should still include functions.
+    boolean wantsFunctions;
+
+    /// Whether back-pressure for this connection has been logged.
+    boolean hasSlowedWriters;
+
+    /// The offset up to which the replica has fsynced its AOF; -1 if it has none.
+    long syncedOffset = -1;
+
+    @Nullable
+    public ReplicaHello hello;
+
+    private @Nullable ReplicaSession session;
+    private ReplicationStream.@Nullable Cursor cursor;
+    private long waitingSinceNanos;
+    private long sentBytesSeen;
+
+    private @Nullable FullSyncTransfer transfer;
+
+    /// Whether the replica gets a replication id and offset in `+FULLRESYNC`; false for SYNC.
+    private boolean usesPsync;
+
+    ReplicaPeer(Client client, ReplicaOutput output) {
+        this.client = client;
+        this.output = output;
+    }
+
+    Client client() {
+        return client;
+    }
+
+    ReplicaOutput output() {
+        return output;
+    }
+
+    /// The replica's running or pending RDB transfer; null if there is none.
+    @Nullable
+    FullSyncTransfer transfer() {
+        return transfer;
+    }
+
+    void setTransfer(@Nullable FullSyncTransfer itsCopy) {
+        transfer = itsCopy;
+    }
+
+    /// Null until the replica has sent PSYNC or SYNC.
+    @Nullable
+    ReplicaSession session() {
+        return session;
+    }
+
+    public ReplicaSession attachedSession() {
+        ReplicaSession attached = session;
+        if (attached == null) {
+            throw new IllegalStateException("client " + client.id() + " has not sent PSYNC or SYNC");
+        }
+        return attached;
+    }
+
+    boolean usesPsync() {
+        return usesPsync;
+    }
+
+    long waitingSinceNanos() {
+        return waitingSinceNanos;
+    }
+
+    void resumes(ReplicationStream.Cursor from, long nowNanos) {
+        session = ReplicaSession.resumed(nowNanos);
+        cursor = from;
+    }
+
+    void awaitsSnapshot(boolean bySync, long nowNanos) {
+        session = ReplicaSession.awaitingSnapshot(!bySync, nowNanos);
+        usesPsync = !bySync;
+        waitingSinceNanos = nowNanos;
+    }
+
+    /// Sets the position from which the replica will be sent the replication stream.
+    void setCursor(ReplicationStream.Cursor from) {
+        releaseCursor();
+        cursor = from;
+    }
+
+    /// The replica's cursor, which retains the replication stream from its position on; null if it has none.
+    ReplicationStream.@Nullable Cursor cursor() {
+        return cursor;
+    }
+
+    void releaseCursor() {
+        ReplicationStream.Cursor held = cursor;
+        if (held != null) {
+            held.close();
+            cursor = null;
+        }
+    }
+
+    /// The replica's output buffer size: queued output plus the unsent stream, even if other replicas share it.
+    long heldBytes() {
+        ReplicationStream.Cursor held = cursor;
+        return output.pendingBytes() + (held == null ? 0 : held.available());
+    }
+
+    boolean isOverLimit(OutputLimitWatch.Limits limits, long nowNanos) {
+        return outputLimit.isExceeded(heldBytes(), limits, nowNanos);
+    }
+
+    /// Returns whether a keepalive is due or the replica has timed out.
+    ReplicaSession.Due due(long timeoutNanos, long nowNanos) {
+        ReplicaSession attached = attachedSession();
+        long sent = output.sentBytes();
+        if (sent != sentBytesSeen) {
+            sentBytesSeen = sent;
+            attached.progressed(nowNanos);
+        }
+        return attached.due(timeoutNanos, output.pendingBytes() > 0, nowNanos);
+    }
+
+    /// The replica's announced host, or else the remote host of its connection.
+    public String host() {
+        if (!announcedAddress.isEmpty()) {
+            return announcedAddress;
+        }
+        String remote = client.connection().remoteAddress();
+        int colon = remote.lastIndexOf(':');
+        String host = colon < 0 ? remote : remote.substring(0, colon);
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /// The replica's name in log messages.
+    public String name() {
+        if (listeningPort != 0) {
+            return host() + ":" + listeningPort;
+        }
+        return "client id #" + client.id();
+    }
+}

@@ -1,0 +1,375 @@
+package io.redisreplicaset.datanode.engine.master;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.OutputLimits;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.replication.CommitNotice;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.replication.master.AckLedger;
+import io.redisreplicaset.datanode.replication.master.CommitFeed;
+import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The registry of this node's replicas: sends them the replication stream, records their acks, and disconnects those
+/// that fall too far behind.
+public final class ReplicaRegistry {
+    private static final byte[] EMPTY_LINE = {'\n'};
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    /// Disconnecting a replica must free at least this much memory to be worth a full sync.
+    private static final long MIN_RECOVERED_BYTES = 4 << 20;
+
+    private final Environment env; private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final MemoryLimits memoryLimits;
+    private final ReplicaOutput.Source outputs;
+    private final ReplicaBackPressure backPressure;
+
+    /// All clients that have sent REPLCONF or PSYNC.
+    private final Map<Client, ReplicaPeer> peers = new LinkedHashMap<>();
+
+    /// The replicas whose PSYNC or SYNC was accepted.
+    private final List<ReplicaPeer> attached = new ArrayList<>();
+
+    private Consumer<FullSyncTransfer> abandonedTransferListener = copy -> {};
+    private long emptySinceNanos;
+    private long awaitedOffset;
+    private long pumpedOffset;
+
+    // Whether any hash had field TTLs in the last event-loop iteration.
+    private boolean hasFieldTimes;
+    private long fieldTimesBegun;
+
+    /// The last offset at which the replication stream may contain hash field TTL commands.
+    private long lastFieldTtlOffset = -1;
+
+    public ReplicaRegistry(Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ReplicaOutput.Source outputs) {
+        this.env = env; this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.memoryLimits = memoryLimits;
+        this.outputs = outputs;
+        this.backPressure = new ReplicaBackPressure(env, writePath, memoryLimits.use());
+        this.emptySinceNanos = env.clock().nanos();
+        writePath.stream().beforeGrowth(this::keepWithinBuffers);
+        memoryLimits.pressure().dropsReplicasBy(this::dropFurthestBehind);
+    }
+
+    /// @param unwanted called with the RDB transfer of a replica that has disconnected
+    void onTransferAbandoned(Consumer<FullSyncTransfer> unwanted) {
+        abandonedTransferListener = unwanted;
+    }
+
+    /// Returns the client's replica state, creating it if needed.
+    public ReplicaPeer peer(Client client) {
+        return peers.computeIfAbsent(client, c -> new ReplicaPeer(c, outputs.of(c.connection())));
+    }
+
+    public List<ReplicaPeer> attached() {
+        return attached;
+    }
+
+    /// Turns the client's connection into a replica connection.
+    void attach(ReplicaPeer peer) {
+        peer.client().kind(Client.Kind.REPLICA);
+        peer.output().delaysSmallPackets(env.settings().isOn(Directives.REPL_DISABLE_TCP_NODELAY));
+        attached.add(peer);
+    }
+
+    public void clientGone(Client client) {
+        ReplicaPeer peer = peers.remove(client);
+        if (peer != null) {
+            detach(peer);
+        }
+    }
+
+    private void detach(ReplicaPeer peer) {
+        if (!attached.remove(peer)) {
+            return;
+        }
+        peer.releaseCursor();
+        FullSyncTransfer copy = peer.transfer();
+        if (copy != null) {
+            peer.setTransfer(null);
+            abandonedTransferListener.accept(copy);
+        }
+        if (attached.isEmpty()) {
+            emptySinceNanos = env.clock().nanos();
+        }
+        env.log().notice("Connection with replica " + peer.name() + " is closed");
+    }
+
+    /// Disconnects a replica and immediately releases its stream cursor.
+    public void drop(ReplicaPeer peer) {
+        detach(peer);
+        peer.client().connection().close();
+    }
+
+    /// Disconnects all replicas, so that they reconnect and pick up a new replication id or data set.
+    public void dropAll() {
+        for (ReplicaPeer peer : List.copyOf(attached)) {
+            drop(peer);
+        }
+        awaitedOffset = 0;
+    }
+
+    /// The monotonic time since which there have been no replicas; meaningless while one is attached.
+    public long emptySinceNanos() {
+        return emptySinceNanos;
+    }
+
+    public void emptySince(long nanos) {
+        emptySinceNanos = nanos;
+    }
+
+    // ------------------------------------------------------------------ the stream
+
+    /// Sends the pending replication stream to every online replica, until its connection is full.
+    ///
+    /// @param commitOffset sent to the replicas that support a [CommitNotice]
+    public void pump(long commitOffset) {
+        trackFieldTtls();
+        pumpedOffset = writePath.stream().offset();
+        for (int i = 0; i < attached.size(); i++) {
+            pump(attached.get(i), commitOffset);
+        }
+    }
+
+    /// Moves the offset at which writes wait for the replicas.
+    ///
+    /// @param commitOffset [CommitNotice#UNTRACKED] unless this node is a `Quorum` master
+    public void limitWrites(long commitOffset, long nowNanos) {
+        if (commitOffset == CommitNotice.UNTRACKED && !backPressure.hasDroppedMembers(nowNanos)) {
+            backPressure.off();
+        } else {
+            long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
+            backPressure.update(attached, limits(env.settings(), maxBytes), commitOffset, nowNanos);
+        }
+    }
+
+    /// Requests another iteration if scripts or postponed writes ran after [#pump], so that they replicate before the
+    /// next tick.
+    public long nanosUntilNextRun() {
+        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset() ? 0 : backPressure.nanosUntilNextRun();
+    }
+
+    /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
+    /// silently lose the TTLs and any transactions that set them.
+    private void trackFieldTtls() {
+        boolean hadFieldTimes = hasFieldTimes;
+        long begunBefore = fieldTimesBegun;
+        hasFieldTimes = keyspace.hasFieldTtls();
+        fieldTimesBegun = keyspace.fieldTtlVersion();
+        if (!hasFieldTimes && !hadFieldTimes && fieldTimesBegun == begunBefore) {
+            return;
+        }
+        lastFieldTtlOffset = writePath.stream().offset();
+        for (int i = attached.size() - 1; i >= 0; i--) {
+            ReplicaPeer peer = attached.get(i);
+            if (!peer.supportsFieldTtls) {
+                env.log()
+                        .warning("Disconnecting replica " + peer.name() + ": the data now has hash field TTLs, and the replica did not announce support for" + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
+                drop(peer);
+            }
+        }
+    }
+
+    /// Whether the data set has hash field TTLs, which this replica may not support.
+    boolean isTooOld(ReplicaPeer peer) {
+        return !peer.supportsFieldTtls && keyspace.hasFieldTtls();
+    }
+
+    /// Whether the stream from `fromOffset` may have hash field TTLs, which this replica may not support.
+    boolean isTooOldFor(ReplicaPeer peer, long fromOffset) {
+        return !peer.supportsFieldTtls && fromOffset <= lastFieldTtlOffset;
+    }
+
+    private void pump(ReplicaPeer peer, long commitOffset) {
+        ReplicationStream.Cursor cursor = peer.cursor();
+        if (cursor == null || !peer.attachedSession().isOnline()) {
+            return;
+        }
+        ReplicaOutput output = peer.output();
+        boolean hasWritten = false;
+        while (output.canTakeMore()) {
+            ByteBuf slice = peer.commits == null ? cursor.next() : next(cursor, peer.commits, commitOffset);
+            if (slice == null) {
+                break;
+            }
+            stats.replicationOutputBytes += slice.readableBytes();
+            output.write(slice);
+            hasWritten = true;
+        }
+        if (hasWritten) {
+            output.flush();
+        }
+    }
+
+    /// The next bytes for a replica: a notice of the offset that a quorum has, if one is due, or else the next
+    /// slice of the replication stream.
+    private @Nullable ByteBuf next(ReplicationStream.Cursor cursor, CommitFeed commits, long commitOffset) {
+        OptionalLong notice =
+                commits.next(cursor.nextOffset() - 1, writePath.stream().offset(), commitOffset);
+        return notice.isPresent()
+                ? Unpooled.wrappedBuffer(CommitNotice.encode(notice.getAsLong()))
+                : cursor.nextUpTo(commits.boundary());
+    }
+
+    /// Records that the replica wants to be notified when a quorum has `offset`, so that it can release Pub/Sub
+    /// messages.
+    public void awaitsCommit(ReplicaPeer peer, long offset) {
+        if (peer.commits != null) {
+            peer.commits.await(offset);
+            awaitedOffset = Math.max(awaitedOffset, offset);
+        }
+    }
+
+    /// The highest offset for which a replica awaits the quorum's confirmation. In a replication chain, this node
+    /// passes the request on to its own upstream.
+    public long awaitedOffset() {
+        return awaitedOffset;
+    }
+
+    /// Records that the replica acknowledged the replication stream up to `offset`.
+    public void acked(ReplicaPeer peer, long offset) {
+        ReplicaSession session = peer.session();
+        if (session != null && session.acked(offset, env.clock().nanos())) {
+            env.log().notice("Synchronization with replica " + peer.name() + " succeeded");
+        }
+    }
+
+    /// Records a keepalive newline from a replica.
+    public void resetTimeout(Client client) {
+        ReplicaPeer peer = peers.get(client);
+        if (peer != null && peer.session() != null) {
+            peer.attachedSession().keepaliveReceived(env.clock().nanos());
+        }
+    }
+
+    /// Restarts the replica's `repl-timeout` timer.
+    public void resetTimeout(ReplicaPeer peer) {
+        resetTimeout(peer.client());
+    }
+
+    /// Called after an RDB was fully sent. Disconnects a client that wanted only the RDB.
+    void snapshotSent(ReplicaPeer peer) {
+        if (peer.wantsSnapshotOnly) {
+            detach(peer);
+            peer.client().connection().closeAfterFlush();
+        }
+    }
+
+    // ------------------------------------------------------------------ time
+
+    /// Sends keepalives, and disconnects replicas that have timed out or exceed their output buffer limit.
+    public void tick(long nowNanos) {
+        Settings settings = env.settings();
+        long timeoutNanos = settings.whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
+        OutputLimitWatch.Limits limits =
+                limits(settings, memoryLimits.use().bufferLimits().outputBytes());
+        for (ReplicaPeer peer : List.copyOf(attached)) {
+            switch (peer.due(timeoutNanos, nowNanos)) {
+                case NOTHING -> {}
+                case SIGN_OF_LIFE -> peer.client().connection().send(EMPTY_LINE, 0, EMPTY_LINE.length);
+                case TIMED_OUT_IN_FULL_SYNC -> {
+                    env.log().warning("Disconnecting timedout replica (full sync): " + peer.name());
+                    drop(peer);
+                    continue;
+                }
+                case TIMED_OUT_ONLINE -> {
+                    env.log().warning("Disconnecting timedout replica (streaming sync): " + peer.name());
+                    drop(peer);
+                    continue;
+                }
+            }
+            if (peer.isOverLimit(
+                    backPressure.waivesSoftLimit(peer, nowNanos) ? limits.withoutSoft() : limits, nowNanos)) {
+                dropOverLimit(peer);
+            }
+        }
+    }
+
+    /// Enforces the buffer limit before the stream grows. The next tick may be too late: one iteration's writes can
+    /// exhaust the buffers, which ends the process.
+    private void keepWithinBuffers() {
+        long mostBytes = memoryLimits.use().bufferLimits().outputBytes();
+        for (int i = attached.size() - 1; i >= 0; i--) {
+            if (attached.get(i).heldBytes() > mostBytes) {
+                dropOverLimit(attached.get(i));
+            }
+        }
+    }
+
+    /// Frees memory by disconnecting the replica with the largest output buffer.
+    ///
+    /// @return false if no replica retains much more of the replication stream than the backlog does anyway
+    private boolean dropFurthestBehind() {
+        Optional<ReplicaPeer> furthest = attached.stream()
+                .filter(peer -> peer.heldBytes() > writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)
+                .max(Comparator.comparingLong(ReplicaPeer::heldBytes));
+        furthest.ifPresent(this::dropOverLimit);
+        return furthest.isPresent();
+    }
+
+    private void dropOverLimit(ReplicaPeer peer) {
+        env.log()
+                .warning("Client id=" + peer.client().id() + " addr="
+                        + peer.client().connection().remoteAddress() + " (replica " + peer.name()
+                        + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
+                        + peer.heldBytes() + " bytes are pending");
+        backPressure.droppedAtLimit(peer);
+        drop(peer);
+    }
+
+    private static OutputLimitWatch.Limits limits(Settings settings, long mostBytes) {
+        OutputLimits.Limit limit = settings.get(Directives.OUTPUT_LIMITS).replica();
+        return new OutputLimitWatch.Limits(
+                limit.hardBytes() == 0 ? mostBytes : Math.min(limit.hardBytes(), mostBytes),
+                limit.softBytes(),
+                limit.softSeconds() * NANOS_PER_SECOND,
+                settings.whole(Directives.REPL_BACKLOG_BYTES));
+    }
+
+    // ------------------------------------------------------------------ counts
+
+    private Collection<ReplicaSession> sessions() {
+        List<ReplicaSession> sessions = new ArrayList<>(attached.size());
+        for (int i = 0; i < attached.size(); i++) {
+            sessions.add(attached.get(i).attachedSession());
+        }
+        return sessions;
+    }
+
+    /// The number of replicas that have acknowledged `offset`.
+    public int holding(long offset) {
+        return AckLedger.countAcked(sessions(), offset);
+    }
+
+    /// The number of replicas that have reported their AOF as fsynced up to `offset`.
+    public int syncedTo(long offset) {
+        return (int)
+                attached.stream().filter(peer -> peer.syncedOffset >= offset).count();
+    }
+
+    /// Replicas that count for `min-replicas-to-write`.
+    public int good() {
+        return AckLedger.countGood(
+                sessions(),
+                env.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
+                env.clock().nanos());
+    }
+}

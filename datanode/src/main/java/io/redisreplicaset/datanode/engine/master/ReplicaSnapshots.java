@@ -1,0 +1,294 @@
+package io.redisreplicaset.datanode.engine.master;
+import io.redisreplicaset.datanode.engine.state.Functions;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+
+import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import io.redisreplicaset.datanode.replication.master.SnapshotSharing;
+import io.redisreplicaset.datanode.replication.master.SnapshotSharing.Policy;
+import io.redisreplicaset.datanode.replication.master.SnapshotSharing.Waiting;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Runs full syncs. Waiting replicas share the next snapshot, whatever it was started for. [SnapshotSharing] decides
+/// when to start one just for them.
+///
+/// A snapshot has the replication offset at which it began. The stream is retained from there for each replica that
+/// receives it.
+public final class ReplicaSnapshots implements SnapshotScheduler.User {
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    private final Environment env; private final NodeStats stats; private final Functions functions;
+    private final ReplicationLineage lineage;
+    private final ReplicaRegistry roster;
+    private final SnapshotScheduler snapshotScheduler;
+    private final RdbMetadataSource facts;
+
+    /// The groups that still have a replica to send their snapshot to.
+    private final List<ReplicaGroup> groups = new ArrayList<>();
+
+    /// The group whose RDB is being written; null if no running snapshot serves replicas.
+    private @Nullable ReplicaGroup present;
+
+    private Runnable save;
+
+    /// @param facts supplies the replication metadata for new snapshots
+    public ReplicaSnapshots(
+            Environment env, NodeStats stats, Functions functions,
+            ReplicationLineage lineage,
+            ReplicaRegistry roster,
+            SnapshotScheduler snapshotScheduler,
+            RdbMetadataSource facts) {
+        this.env = env; this.stats = stats; this.functions = functions;
+        this.lineage = lineage;
+        this.roster = roster;
+        this.snapshotScheduler = snapshotScheduler;
+        this.facts = facts;
+        this.save = () -> snapshotScheduler.begin(facts);
+        snapshotScheduler.register(this);
+        roster.onTransferAbandoned(this::cancelTransfer);
+    }
+
+    /// @param backgroundSave starts a snapshot that is also kept as this node's RDB file
+    public void savesBy(Runnable backgroundSave) {
+        save = backgroundSave;
+    }
+
+    /// Advances all RDB transfers, and starts a snapshot if one is due.
+    public void serve(long nowNanos) {
+        if (!groups.isEmpty()) {
+            advanceTransfers();
+            waiting(false).forEach(this::joinLate);
+        }
+        waiting(true).forEach(this::sendKeyless);
+        List<ReplicaPeer> waiting = waiting(false);
+        if (waiting.isEmpty()) {
+            return;
+        }
+        List<Waiting> times = waiting.stream()
+                .map(replica -> new Waiting(replica.supportsEof, replica.waitingSinceNanos()))
+                .toList();
+        if (snapshotScheduler.mayBegin(nowNanos) && SnapshotSharing.isDue(times, groups.size(), policy(), nowNanos)) {
+            begin();
+        }
+    }
+
+    /// With `repl-diskless-sync no` and save points configured, the snapshot is also a BGSAVE.
+    private void begin() {
+        if (policy().whileWritten() || env.settings().get(Directives.SAVE).isEmpty()) {
+            snapshotScheduler.begin(facts);
+        } else {
+            save.run();
+        }
+    }
+
+    /// Lets a late replica share the RDB being written, since a disk-based sync has no start delay. Excludes members,
+    /// whose data may be newer than that file, and rdb-only tools, which want current data.
+    private void joinLate(ReplicaPeer replica) {
+        ReplicaGroup group = present;
+        boolean takesOlder = replica.hello == null && !replica.wantsSnapshotOnly && !policy().whileWritten();
+        if (takesOlder && group != null && group.keepsStream() && !roster.isTooOldFor(replica, group.nextOffset())) {
+            env.log().notice("Replica " + replica.name() + " shares the snapshot that is being written");
+            add(replica, group);
+        }
+    }
+
+    private void add(ReplicaPeer replica, ReplicaGroup group) {
+        group.add(env, stats, replica, policy().isSentWhileWritten(replica.supportsEof));
+        startStreamAt(replica, group.nextOffset());
+    }
+
+    /// The replicas that wait for a snapshot. Called in every iteration, so the usual empty result allocates nothing.
+    private List<ReplicaPeer> waiting(boolean withoutKeys) {
+        List<ReplicaPeer> waiting = List.of();
+        for (int i = 0; i < roster.attached().size(); i++) {
+            ReplicaPeer peer = roster.attached().get(i);
+            boolean isUnserved =
+                    peer.attachedSession().phase() == ReplicaSession.Phase.AWAITING_SNAPSHOT && peer.transfer() == null;
+            if (isUnserved && peer.wantsNoKeys == withoutKeys) {
+                waiting = waiting.isEmpty() ? new ArrayList<>() : waiting;
+                waiting.add(peer);
+            }
+        }
+        return waiting;
+    }
+
+    private Policy policy() {
+        Settings settings = env.settings();
+        return new Policy(
+                settings.isOn(Directives.REPL_DISKLESS_SYNC),
+                settings.whole(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS) * NANOS_PER_SECOND,
+                settings.whole(Directives.REPL_DISKLESS_SYNC_MAX_REPLICAS));
+    }
+
+    /// Whether no RDB transfer is in progress.
+    public boolean isIdle() {
+        return groups.isEmpty();
+    }
+
+    @Override
+    public boolean isSending() {
+        return groups.stream().anyMatch(group -> group.count(true) > 0);
+    }
+
+    // ------------------------------------------------------------------ a snapshot begins, and ends
+
+    @Override
+    public boolean joins(SharedSnapshotFile file) {
+        List<ReplicaPeer> waiting = SnapshotSharing.mayJoin(groups.size()) ? waiting(false) : List.of();
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        lineage.streamIsJoined();
+        ReplicaGroup group = new ReplicaGroup(file, lineage.offset() + 1);
+        waiting.forEach(replica -> add(replica, group));
+        groups.add(group);
+        present = group;
+        announce(group.count(true), group.count(false));
+        return true;
+    }
+
+    /// Redis's test suite waits for these log lines. They name a pid although nothing is forked.
+    private void announce(long whileWritten, long whenWhole) {
+        if (whileWritten > 0) {
+            env.log()
+                    .notice("Background RDB transfer started by pid "
+                            + ProcessHandle.current().pid() + " to " + whileWritten + " replicas");
+        }
+        if (whenWhole > 0) {
+            env.log().notice("Starting a disk-based full sync for " + whenWhole + " replicas");
+        }
+    }
+
+    /// Retains the stream for the replica from the snapshot's offset on, and sends `+FULLRESYNC`.
+    private void startStreamAt(ReplicaPeer replica, long nextOffset) {
+        if (!replica.wantsSnapshotOnly) {
+            replica.setCursor(lineage.stream().cursorAt(nextOffset));
+        }
+        if (replica.usesPsync()) {
+            byte[] line = Ascii.bytes("+FULLRESYNC " + lineage.history().id() + " " + (nextOffset - 1) + "\r\n");
+            replica.client().connection().send(line, 0, line.length);
+        }
+    }
+
+    @Override
+    public boolean onlyReads() {
+        return true;
+    }
+
+    @Override
+    public void written() {
+        long whenWhole = present == null ? 0 : present.count(false);
+        present = null;
+        if (whenWhole > 0) {
+            env.log().notice("Full sync: RDB file written, sending it to " + whenWhole + " replicas");
+        }
+    }
+
+    @Override
+    public void failed(SnapshotFailure why) {
+        ReplicaGroup group = present;
+        present = null;
+        if (group != null) {
+            giveUp(group, why.what());
+        }
+    }
+
+    /// Aborts the full sync after a flush: replicas would load the data only to delete it, and the snapshot pins its
+    /// memory.
+    @Override
+    public void dataWasFlushed() {
+        if (present != null) {
+            giveUp(present, "the data was flushed");
+        }
+    }
+
+    private void giveUp(ReplicaGroup group, String why) {
+        env.log().warning("Full sync aborted: " + why);
+        for (FullSyncTransfer copy : group.transfers()) {
+            if (!copy.isFullyWritten()) {
+                roster.drop(copy.replica());
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ RDB transfers
+
+    private void advanceTransfers() {
+        for (ReplicaGroup group : List.copyOf(groups)) {
+            for (FullSyncTransfer copy : group.transfers()) {
+                String failure = copy.failure();
+                if (failure != null) {
+                    env.log().warning("Full sync aborted: " + failure);
+                    roster.drop(copy.replica());
+                } else if (copy.sendAvailable()) {
+                    end(group, copy, true);
+                    sent(copy.replica());
+                }
+            }
+        }
+    }
+
+    private void sent(ReplicaPeer replica) {
+        replica.attachedSession().snapshotSent(env.clock().nanos());
+        replica.setTransfer(null);
+        roster.snapshotSent(replica);
+    }
+
+    private void sendKeyless(ReplicaPeer replica) {
+        SnapshotFraming.UntilMark framing = new SnapshotFraming.UntilMark(env.newId());
+        startStreamAt(replica, lineage.offset() + 1);
+        replica.attachedSession().snapshotBegan(framing, env.clock().nanos());
+        replica.output().write(Unpooled.copiedBuffer(framing.header() + "\r\n", StandardCharsets.ISO_8859_1));
+        replica.output().write(FunctionsOnlyRdb.bytes(env.clock(), functions, facts, replica.wantsFunctions));
+        replica.output().write(Unpooled.copiedBuffer(framing.mark(), StandardCharsets.ISO_8859_1));
+        replica.output().flush();
+        sent(replica);
+    }
+
+    /// Cancels the RDB transfer of a disconnected replica.
+    private void cancelTransfer(FullSyncTransfer copy) {
+        for (ReplicaGroup group : List.copyOf(groups)) {
+            if (group.transfers().contains(copy)) {
+                end(group, copy, false);
+            }
+        }
+    }
+
+    private void end(ReplicaGroup group, FullSyncTransfer copy, boolean isSent) {
+        group.remove(copy, isSent);
+        if (copy.isSentWhileWritten() && group.count(true) == 0) {
+            announceEnd(group);
+        }
+        if (group.transfers().isEmpty()) {
+            groups.remove(group);
+            if (group.equals(present) && group.served().isEmpty()) {
+                present = null;
+                snapshotScheduler.leave(this);
+            }
+        }
+    }
+
+    /// Tools and Redis's test suite wait for these words in the log.
+    private void announceEnd(ReplicaGroup group) {
+        long stillUp =
+                group.served().stream().filter(roster.attached()::contains).count();
+        String outcome = stillUp == 0
+                ? "last replica dropped, killing fork child."
+                : "done reading from pipe, " + stillUp + " replicas still up.";
+        env.log().notice("Diskless rdb transfer, " + outcome);
+    }
+}

@@ -1,0 +1,15 @@
+package io.redisreplicaset.datanode.engine.port;
+import java.util.HexFormat;
+import java.util.random.RandomGenerator;
+import io.redisreplicaset.datanode.config.Settings;
+
+/// The settings, clock, log and random numbers of the process. Tests supply their own.
+///
+/// @param random a secure generator, used for node ids and replication ids
+public record Environment(Settings settings, Clock clock, NodeLog log, RandomGenerator random) {
+    /// Returns a new node id or replication id: 40 random hex digits.
+    public String newId() {
+        byte[] bytes = new byte[20];
+        random.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }}

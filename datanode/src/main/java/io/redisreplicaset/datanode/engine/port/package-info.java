@@ -1,0 +1,23 @@
+/// Interfaces and values through which the engine sees the rest of the server.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [Environment] | settings, clock, log and random numbers |
+/// | [EnginePorts] | the components that the server supplies to the engine |
+/// | [EventLoopTask] | a component with periodic and end-of-iteration work |
+/// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | interfaces to time, the log and the process |
+/// | [ServerState], [DataGate] | decide whether the server's state allows a command |
+/// | [BusyLimits] | when a script is killed |
+/// | [ScriptMember] | the membership state needed for that |
+/// | [WritePauseReason] | pauses, their reasons, and postponed requests |
+/// | [ReplicationPosition] | a position in the stream |
+/// | [SetMembership] | replication's interface to replica set membership |
+/// | [UnappliedCommand] | a replicated command that failed on this node |
+/// | [ProcessMemory] | its memory outside the store |
+/// | [Certificates] | the reported TLS fingerprints and expiry time |
+/// | [InfoSource] | contributors of fields |
+/// | `InfoLines` | the lines of one INFO section |
+@NullMarked
+package io.redisreplicaset.datanode.engine.port;
+
+import org.jspecify.annotations.NullMarked;

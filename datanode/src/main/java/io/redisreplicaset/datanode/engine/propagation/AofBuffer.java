@@ -1,0 +1,234 @@
+package io.redisreplicaset.datanode.engine.propagation;
+import io.redisreplicaset.datanode.engine.port.Clock;
+
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.AppendOnlyControl;
+import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
+import java.util.function.Consumer;
+
+/// Buffers writes for the AOF, on the command execution path.
+///
+/// Unlike the replication stream, it also has the writes of a node without replicas and of a replica's own clients, and
+/// it has no Pub/Sub messages or pings. A *position* is the number of requests that have written so far.
+public final class AofBuffer {
+    private static final byte[] SELECT = Ascii.bytes("SELECT");
+    private static final byte[] MULTI = Ascii.bytes("MULTI");
+    private static final byte[] EXEC = Ascii.bytes("EXEC");
+    private static final int NO_DATABASE = -1;
+
+    private final Clock clock;
+    private final ReplyGate replies;
+    private final QueryBufferBudget queryBufferBudget;
+    private final Runnable allowOverwritingFiles;
+    private AppendOnlyControl file = AppendOnlyControl.NONE;
+
+    // The writes of the current request.
+    private final PropagationBuffer gathered = new PropagationBuffer();
+    private int changes;
+    private int firstDatabase;
+    private int lastDatabase;
+    private boolean isOfClient;
+
+    // The writes of completed requests, not yet passed to the disk thread.
+    private final PropagationBuffer waiting = new PropagationBuffer();
+    private int fileDatabase = NO_DATABASE;
+    private long stampedSeconds;
+    private long position;
+    private long countedBytes;
+
+    // The following fields reflect the AOF writer's settings and state.
+    private boolean isOn;
+    private boolean isReplaying;
+    private boolean stampsTime;
+    private boolean holdsReplies;
+    private long limitBytes = Long.MAX_VALUE;
+    private long takenBytes;
+    private long takenHeapBytes;
+    private String writeError = "";
+
+    public AofBuffer(
+            Clock clock, ReplyGate replies, QueryBufferBudget queryBufferBudget, Runnable allowOverwritingFiles) {
+        this.clock = clock;
+        this.replies = replies;
+        this.queryBufferBudget = queryBufferBudget;
+        this.allowOverwritingFiles = allowOverwritingFiles;
+    }
+
+    /// The component that writes this buffer to the AOF.
+    public AppendOnlyControl file() {
+        return file;
+    }
+
+    public void file(AppendOnlyControl writer) {
+        file = writer;
+    }
+
+    // ------------------------------------------------------------------ commands
+
+    public boolean takesChanges() {
+        return isOn && !isReplaying;
+    }
+
+    /// Returns the buffer for the current request's next write, adding a SELECT if needed.
+    ///
+    /// @param hasReply whether a client gets a reply for the write; false for replicated writes
+    PropagationBuffer next(int database, boolean hasReply) {
+        if (changes++ == 0) {
+            firstDatabase = database;
+        } else if (database != lastDatabase) {
+            gathered.add(SELECT, DecimalText.bytes(database));
+        }
+        lastDatabase = database;
+        isOfClient |= hasReply;
+        return gathered;
+    }
+
+    long gatheredBytes() {
+        return gathered.bytes();
+    }
+
+    /// The heap needed to replay the current request's writes from the AOF as one transaction.
+    long replayBytes() {
+        return HeapBudget.ofChanges(changes, gathered.bytes());
+    }
+
+    /// Queues the completed request's writes for the AOF.
+    ///
+    /// @param separately the writes are independent and need no MULTI/EXEC
+    void commit(boolean separately) {
+        if (changes == 0) {
+            return;
+        }
+        if (isOn) {
+            append(changes > 1 && !separately);
+            recount();
+            position++;
+            if (isOfClient) {
+                // Memory now has a client's write that the disk lacks, so the AOF on disk must no longer be preferred.
+                allowOverwritingFiles.run();
+            }
+            if (isOfClient && (holdsReplies || isCongested())) {
+                replies.awaitJournal(position);
+            }
+        }
+        gathered.clear();
+        changes = 0;
+        isOfClient = false;
+    }
+
+    private void append(boolean isTransaction) {
+        long seconds = stampsTime ? clock.unixMillis() / 1000 : 0;
+        if (seconds > stampedSeconds) {
+            stampedSeconds = seconds;
+            waiting.addBytes(CommandWriter.timestamp(seconds));
+        }
+        if (firstDatabase != fileDatabase) {
+            waiting.add(SELECT, DecimalText.bytes(firstDatabase));
+        }
+        fileDatabase = lastDatabase;
+        if (isTransaction) {
+            waiting.add(MULTI);
+        }
+        waiting.addAll(gathered);
+        if (isTransaction) {
+            waiting.add(EXEC);
+        }
+    }
+
+    /// Charges unwritten commands to the query buffer budget, because a small heap has no other space for them.
+    private void recount() {
+        long heapBytes = waiting.heapBytes() + takenHeapBytes;
+        queryBufferBudget.resized(countedBytes, heapBytes);
+        countedBytes = heapBytes;
+    }
+
+    /// Whether the disk is so far behind that further changes have to wait.
+    public boolean isCongested() {
+        return bytes() > limitBytes;
+    }
+
+    /// Whether applying the replication stream must wait for the AOF.
+    public boolean holdsUpstream() {
+        return isReplaying || isCongested();
+    }
+
+    /// The current AOF write error; empty if there is none.
+    public String writeError() {
+        return writeError;
+    }
+
+    /// Whether the AOF is being replayed. Keys neither expire nor are evicted then, since later commands may need them.
+    public boolean isReplaying() {
+        return isReplaying;
+    }
+
+    /// The bytes not yet written to the AOF, including those already passed to the disk thread.
+    public long bytes() {
+        return waiting.bytes() + takenBytes;
+    }
+
+    // ------------------------------------------------------------------ the file
+
+    public long position() {
+        return position;
+    }
+
+    /// Removes and returns the queued commands up to [#position]. They count as buffered until [#written] is called.
+    /// The caller clears them once the disk thread is done with them.
+    public Chunks take() {
+        takenHeapBytes += waiting.heapBytes();
+        takenBytes += waiting.bytes();
+        return waiting.take();
+    }
+
+    public void written(Chunks commands) {
+        takenBytes -= commands.bytes();
+        takenHeapBytes -= commands.heapBytes();
+        recount();
+    }
+
+    /// Discards all unwritten commands.
+    public void drop() {
+        waiting.clear();
+        takenBytes = 0;
+        takenHeapBytes = 0;
+        recount();
+        beginFile();
+    }
+
+    /// Repeats the SELECT and the timestamp before the next write, because it may start a new file.
+    public void beginFile() {
+        fileDatabase = NO_DATABASE;
+        stampedSeconds = 0;
+    }
+
+    public void on(boolean wanted) {
+        isOn = wanted;
+    }
+
+    public void replaying(boolean value) {
+        isReplaying = value;
+    }
+
+    public void stampsTime(boolean wanted) {
+        stampsTime = wanted;
+    }
+
+    /// Sets whether the reply to a write is held until [ReplyGate#journaled] reports that the write is in the AOF.
+    public void holdsReplies(boolean wanted) {
+        holdsReplies = wanted;
+    }
+
+    /// Sets the limit on unwritten bytes, above which further writes wait.
+    public void limitBytes(long bytes) {
+        limitBytes = bytes;
+    }
+
+    public void writeError(String why) {
+        writeError = why;
+    }
+}

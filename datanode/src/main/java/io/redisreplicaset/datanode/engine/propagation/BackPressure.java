@@ -1,0 +1,39 @@
+package io.redisreplicaset.datanode.engine.propagation;
+
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+
+/// Throttles client writes when replicas lag: writes wait once the replication offset reaches a limit. The limit is
+/// updated once per event-loop iteration, so the check costs a command one comparison.
+public final class BackPressure {
+    private final ReplicationStream stream;
+    private long limitOffset = Long.MAX_VALUE;
+    private boolean refuses;
+
+    public BackPressure(ReplicationStream stream) {
+        this.stream = stream;
+    }
+
+    /// @param offset `Long.MAX_VALUE` for no limit
+    /// @param isStuck the replicas have made no progress for so long that writes are refused instead of held
+    public void limit(long offset, boolean isStuck) {
+        limitOffset = offset;
+        refuses = isStuck;
+    }
+
+    public boolean isAtLimit() {
+        return stream.offset() >= limitOffset;
+    }
+
+    public boolean holdsWrites() {
+        return isAtLimit() && !refuses;
+    }
+
+    /// @throws ErrorReply -NOREPLICAS, if the replicas have stalled for so long that writes are rejected
+    public void requireProgress() {
+        if (refuses) {
+            throw new ErrorReply("NOREPLICAS Too many writes are waiting for a quorum, and none was committed within"
+                    + " replicaset-quorum-timeout");
+        }
+    }
+}

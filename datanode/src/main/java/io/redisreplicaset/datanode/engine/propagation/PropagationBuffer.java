@@ -1,0 +1,152 @@
+package io.redisreplicaset.datanode.engine.propagation;
+
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.Rewrite;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import org.jspecify.annotations.Nullable;
+
+/// Buffers commands for propagation. It uses chunks, because growing one array by doubling would briefly take three
+/// times the heap.
+final class PropagationBuffer {
+    private static final int CHUNK_BYTES = 64 * 1024;
+    private static final byte[] LINE_END = {'\r', '\n'};
+
+    private final Chunks chunks = new Chunks();
+    private final RespWriter last = new RespWriter();
+
+    private @Nullable Request borrowed;
+
+    long bytes() {
+        return chunks.bytes() + last.length();
+    }
+
+    long heapBytes() {
+        return chunks.heapBytes() + last.length();
+    }
+
+    /// @param arguments must not be modified afterwards: large ones are retained, not copied
+    void add(byte[]... arguments) {
+        add(new Rewrite(arguments));
+    }
+
+    void add(Rewrite command) {
+        requireNothingBorrowed();
+        last.array(command.count());
+        for (int i = 0; i < command.count(); i++) {
+            SharedBytes large = command.offHeap(i);
+            if (large != null) {
+                addArgument(large);
+                continue;
+            }
+            byte[] argument = command.bytes(i);
+            last.bulkHeader(argument.length);
+            if (argument.length < CHUNK_BYTES) {
+                copy(argument, 0, argument.length);
+            } else {
+                endChunk();
+                chunks.keep(argument);
+            }
+            last.raw(LINE_END);
+        }
+    }
+
+    void add(Request request) {
+        requireNothingBorrowed();
+        if (request.rawLength() > 0) {
+            copy(request.buffer(), request.rawOffset(), request.rawLength());
+            return;
+        }
+        last.array(request.count());
+        for (int i = 0; i < request.count(); i++) {
+            SharedBytes large = request.offHeap(i);
+            if (large != null) {
+                addArgument(large);
+                continue;
+            }
+            last.bulkHeader(request.length(i));
+            copy(request.buffer(), request.offset(i), request.length(i));
+            last.raw(LINE_END);
+        }
+    }
+
+    private void addArgument(SharedBytes large) {
+        last.bulkHeader(large.length());
+        endChunk();
+        chunks.append(large);
+        last.raw(LINE_END);
+    }
+
+    /// Adds the last request of a batch, without copying it if it is large.
+    ///
+    /// @param request must stay unchanged until [#appendTo], which must be the next call
+    void addBorrowed(Request request) {
+        requireNothingBorrowed();
+        if (request.rawLength() < CHUNK_BYTES) {
+            add(request);
+        } else {
+            borrowed = request;
+        }
+    }
+
+    private void requireNothingBorrowed() {
+        if (borrowed != null) {
+            throw new IllegalStateException("cannot add a command after addBorrowed(): it would be replicated out of order");
+        }
+    }
+
+    void addBytes(byte[] bytes) {
+        copy(bytes, 0, bytes.length);
+    }
+
+    /// Appends `other`, moving its full chunks instead of copying them. The caller must then clear `other`.
+    void addAll(PropagationBuffer other) {
+        if (!other.chunks.isEmpty()) {
+            endChunk();
+            chunks.takeFrom(other.chunks);
+        }
+        copy(other.last.buffer(), 0, other.last.length());
+    }
+
+    /// Removes and returns all buffered bytes. Any thread may use the result.
+    Chunks take() {
+        if (last.length() > 0) {
+            endChunk();
+        }
+        Chunks all = new Chunks();
+        all.takeFrom(chunks);
+        clear();
+        return all;
+    }
+
+    private void copy(byte[] bytes, int offset, int length) {
+        for (int left = length; left > 0; left -= CHUNK_BYTES) {
+            last.raw(bytes, offset + (length - left), Math.min(left, CHUNK_BYTES));
+            if (last.length() >= CHUNK_BYTES) {
+                endChunk();
+            }
+        }
+    }
+
+    private void endChunk() {
+        chunks.keep(last.toBytes());
+        last.clear();
+    }
+
+    void appendTo(ReplicationStream stream) {
+        chunks.writeTo(stream);
+        stream.append(last.buffer(), 0, last.length());
+        if (borrowed != null) {
+            stream.append(borrowed.buffer(), borrowed.rawOffset(), borrowed.rawLength());
+        }
+    }
+
+    void clear() {
+        borrowed = null;
+        chunks.clear();
+
+        last.clear();
+    }
+}

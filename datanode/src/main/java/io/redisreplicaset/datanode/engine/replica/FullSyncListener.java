@@ -1,0 +1,21 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import java.util.Optional;
+
+/// Callbacks for the outcome of a full sync.
+public interface FullSyncListener {
+    /// Returns why the complete RDB must not replace the current data; empty if it may.
+    ///
+    /// @param marker the RDB's epoch marker
+    String refusal(Optional<String> marker);
+
+    /// Called just before the new data is swapped in, to stop everything that reads the old data.
+    void beforeSwap();
+
+    /// Called once the RDB has replaced the node's data.
+    void onLoaded(RdbMetadata facts);
+
+    /// Called if the full sync failed, was rejected or was cancelled.
+    void failed();
+}

@@ -1,0 +1,40 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+
+/// How a replica set member loads the RDB of a full sync.
+///
+/// ```
+///   new data fits?   must keep old data?   both fit?
+///   no               -                     -           NOWHERE           reject; keep the old data
+///   yes              no                    -           OVER_THE_DATA     drop the old data first
+///   yes              yes                   yes         BESIDE_THE_DATA   swap when complete
+///   yes              yes                   no          IN_A_FILE_FIRST   save to disk, then drop the old data
+/// ```
+/// So a full sync never needs more memory than is available, and data that an election may depend on is never dropped
+/// before its replacement is complete.
+enum FullSyncLoadMode {
+    NOWHERE,
+    OVER_THE_DATA,
+    BESIDE_THE_DATA,
+    IN_A_FILE_FIRST;
+
+    /// The RDB does not state its memory use, or was written by a server that measures it differently.
+    static final long UNKNOWN = -1;
+
+    /// When checking whether the new data fits beside the old, 1/16 is added to its size for fragmentation.
+    private static final int SPARE_DIVISOR = 16;
+
+    /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]
+    /// @param failedBeside whether the last attempt to load next to the old data ran out of memory
+    static FullSyncLoadMode of(boolean mustKeepData, long copyBytes, boolean failedBeside, LoadMemoryBudget budget) {
+        if (copyBytes > budget.mostBytes()) {
+            return NOWHERE;
+        }
+        if (!mustKeepData) {
+            return OVER_THE_DATA;
+        }
+        boolean holdsBoth = copyBytes != UNKNOWN && budget.fitsAlongside(copyBytes + copyBytes / SPARE_DIVISOR);
+        return holdsBoth && !failedBeside ? BESIDE_THE_DATA : IN_A_FILE_FIRST;
+    }
+}

@@ -1,0 +1,43 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
+
+/// The status that a node reports for its replication link.
+///
+/// @param status `up`, `sync`, `down`, or `none` if this node has no upstream
+/// @param downMillis time since the link was last up; -1 if it is up or there is none
+/// @param failure describes replicated data that this node could not apply; see [UpstreamLink#failure]
+/// @param stalledMillis see [StreamStall]; 0 for no stall
+public record LinkReport(String status, long downMillis, String failure, long stalledMillis, String stallReason) {
+    private static final String UP = "up";
+    private static final long NANOS_A_MILLI = 1_000_000L;
+
+    /// A link that is not stalled.
+    public LinkReport(String status, long downMillis, String failure) {
+        this(status, downMillis, failure, 0, "");
+    }
+
+    public static LinkReport of(UpstreamFollower follower, long nowNanos) {
+        UpstreamLink link = follower.link();
+        String failure = link.failure();
+        if (!follower.isFollowing()) {
+            return new LinkReport("none", -1, failure);
+        }
+        long stalledMillis = follower.stall().millis(nowNanos);
+        String stallReason = follower.stall().reason(nowNanos);
+        if (link.isConnected()) {
+            return new LinkReport(UP, -1, failure, stalledMillis, stallReason);
+        }
+        return new LinkReport(
+                link.state().isSync() ? "sync" : "down",
+                link.waitingNanos(nowNanos) / NANOS_A_MILLI,
+                failure,
+                stalledMillis,
+                stallReason);
+    }
+
+    /// The link is up and a sync or resync was completed on it.
+    public boolean isSynced() {
+        return status.equals(UP);
+    }
+}

@@ -1,0 +1,78 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.replication.PsyncRequest;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
+import java.util.Optional;
+
+/// The sink for data received over a replication link. A replica adopts the upstream's ID and offsets; an importing
+/// master relays the data into its own replication stream.
+public interface ReplicationSink {
+    /// Returns the parameters for the replication handshake.
+    ///
+    /// @param usual the defaults, from this node's configuration and membership
+    HandshakeParameters handshakeParameters(HandshakeParameters usual);
+
+    /// The PSYNC request to send to the upstream.
+    PsyncRequest request();
+
+    /// Whether this node, as a master, wrote the replication stream that it asks to resume.
+    boolean isAuthor();
+
+    /// The offset applied so far, in the upstream's replication stream.
+    long offset();
+
+    /// The replication offset that is fsynced to the AOF; negative if unknown.
+    long syncedOffset();
+
+    /// Receives each warning that the replication link logs.
+    void warned(String line);
+
+    // ------------------------------------------------------------------ full sync
+
+    /// Returns why a full sync at this ID and offset is rejected before the transfer; empty to accept it.
+    Optional<String> fullSyncRefusal(Optional<ReplicationId> id, long offset);
+
+    /// Starts loading a full sync.
+    ///
+    /// @param id the announced replication ID; empty if the upstream predates PSYNC
+    UpstreamLoad beginFullSync(SnapshotFraming framing, Optional<ReplicationId> id, long offset);
+
+    // ------------------------------------------------------------------ the stream
+
+    /// Called when the upstream accepts a partial resync.
+    ///
+    /// @param id the new replication ID, if it has changed
+    void resumed(Optional<ReplicationId> id);
+
+    /// Whether applying the replication stream must pause.
+    boolean holdsStream();
+
+    /// The database currently selected in the replication stream.
+    int database();
+
+    void database(int index);
+
+    /// Whether this epoch marker (the stream entry that starts a master's term) may follow this node's data. Called
+    /// before it is applied.
+    boolean mayContinueWith(String marker);
+
+    /// Receives replication stream bytes whose commands have been applied.
+    void applied(byte[] bytes, int offset, int length);
+
+    void applied(Chunks bytes);
+
+    /// Called when the upstream reports that a quorum has the stream up to `offset`; see
+    /// [io.redisreplicaset.datanode.replication.CommitNotice].
+    default void committed(long offset) {}
+
+    /// Receives the bytes of exactly one epoch marker, after it has been applied.
+    void markerApplied(String marker, byte[] bytes, int offset, int length);
+
+    /// Called when a replicated command cannot be applied; the link then closes.
+    ///
+    /// @param isHalfApplied whether the command has already changed some data
+    void failed(boolean isHalfApplied);
+}

@@ -1,0 +1,106 @@
+package io.redisreplicaset.datanode.engine.replica;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import java.util.Optional;
+
+/// Chooses how the RDB of a full sync is loaded.
+public final class UpstreamLoads {
+    private final Environment env; private final Dataset dataset; private final MemoryUse memoryUse;
+    private final ReplicationLineage lineage;
+    private final Runnable stopReaders;
+    private final SetMembership membership;
+    private final SnapshotLoads loads;
+    private final SnapshotDisk disk;
+
+    /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
+    public UpstreamLoads(
+            Environment env, Dataset dataset, MemoryUse memoryUse,
+            ReplicationLineage lineage,
+            Runnable stopReaders,
+            SetMembership membership,
+            SnapshotLoads loads,
+            SnapshotDisk disk) {
+        this.env = env; this.dataset = dataset; this.memoryUse = memoryUse;
+        this.lineage = lineage;
+        this.stopReaders = stopReaders;
+        this.membership = membership;
+        this.loads = loads;
+        this.disk = disk;
+    }
+
+    /// Invalidates this node's replication position, so that neither it nor its replicas can resume from it.
+    void discardHistory() {
+        stopReaders.run();
+        lineage.forget();
+        membership.onDataDiscarded();
+    }
+
+    /// Forces a full sync after a replicated command failed. Data that an election may depend on is kept until then.
+    void requireFullSync() {
+        if (!membership.mustKeepData()) {
+            discardHistory();
+            return;
+        }
+        stopReaders.run();
+        lineage.renew();
+        membership.commandRefused();
+    }
+
+    /// Starts loading a full sync.
+    ///
+    /// @param id the announced replication ID; empty if the upstream predates PSYNC
+    UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
+        UpstreamTarget target = new UpstreamTarget(env.clock(), env.log(), dataset, lineage, stopReaders, membership, id, offset);
+        long expectedBytes = expectedBytes(framing);
+        if (membership.isMember()) {
+            return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));
+        }
+        String loadMode = env.settings().get(Directives.REPL_DISKLESS_LOAD);
+        if (loadMode.equals("swapdb")) {
+            return new UpstreamMemoryLoad(loads, target, true, expectedBytes);
+        }
+        if (loadMode.equals("on-empty-db") && !dataset.holdsData()) {
+            return new UpstreamMemoryLoad(loads, target, false, expectedBytes);
+        }
+        boolean wantsNoFile = env.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
+                && env.settings().get(Directives.SAVE).isEmpty();
+        return new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, !wantsNoFile);
+    }
+
+    static long expectedBytes(SnapshotFraming framing) {
+        return framing instanceof SnapshotFraming.OfLength(long bytes) ? bytes : SnapshotLoad.Mode.UNKNOWN_SIZE;
+    }
+
+    private UpstreamLoad forMember(RdbMetadata facts, UpstreamTarget target, long expectedBytes)
+            throws UpstreamMemberLoad.Refusal {
+        // Trust the RDB's `used-mem` field only if a replica set member wrote it, which an epoch marker shows. Redis
+        // measures memory differently.
+        long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
+        LoadMemoryBudget budget = memoryUse.loadBudget();
+        return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {
+            case NOWHERE -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
+            case OVER_THE_DATA -> {
+                membership.onDataDiscarded();
+                yield new UpstreamMemoryLoad(loads, target, false, expectedBytes);
+            }
+            case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
+            case IN_A_FILE_FIRST -> {
+                env.log().notice("Not enough memory for both the old and the new data: saving the full sync to " + "disk first");
+                yield new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, false);
+            }
+        };
+    }
+}

@@ -1,0 +1,140 @@
+package io.redisreplicaset.datanode.engine.replica;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import java.util.Optional;
+
+/// Replaces a replica's data and replication position in a full sync, and disconnects its own replicas.
+final class UpstreamTarget implements FullSyncListener {
+    /// How long clients block on a small RDB load before they get -LOADING, in case the disk hangs.
+    private static final long BRIEF_NANOS = 2_000_000_000;
+
+    private final Clock clock; private final NodeLog log; private final Dataset dataset;
+    private final ReplicationLineage lineage;
+    private final Runnable stopReaders;
+    private final SetMembership membership;
+    private final Optional<ReplicationId> id;
+    private final long offset;
+    private boolean isHidden;
+    private boolean isEmptied;
+    private long briefUntilNanos;
+
+    /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
+    /// @param id the announced replication ID; empty if the upstream predates PSYNC
+    /// @param offset the RDB's replication offset
+    UpstreamTarget(
+            Clock clock, NodeLog log, Dataset dataset,
+            ReplicationLineage lineage,
+            Runnable stopReaders,
+            SetMembership membership,
+            Optional<ReplicationId> id,
+            long offset) {
+        this.clock = clock; this.log = log; this.dataset = dataset;
+        this.lineage = lineage;
+        this.stopReaders = stopReaders;
+        this.membership = membership;
+        this.id = id;
+        this.offset = offset;
+    }
+
+    /// Prepares a load into a temporary keyspace. The old data is served meanwhile only if it is merely stale: it has
+    /// the same replication ID, or this node is a replica set member. Other data might contradict the new data.
+    void loadsAside() {
+        boolean isOfThisHistory =
+                id.isPresent() && id.get().equals(lineage.history().id());
+        if (!isOfThisHistory && !membership.isMember()) {
+            enterLoading();
+        }
+        log.notice("MASTER <-> REPLICA sync: Loading DB in memory, alongside the old data");
+    }
+
+    /// Drops the old data and stops everything that reads its replication stream.
+    void empty() {
+        log.notice("MASTER <-> REPLICA sync: Loading DB in memory");
+        stopReaders.run();
+        // A running snapshot would keep the old data's memory from being freed.
+        dataset.keyspace().memory().endSnapshot();
+        lineage.forget();
+        dataset.dropData();
+        isEmptied = true;
+    }
+
+    @Override
+    public String refusal(Optional<String> marker) {
+        return membership.mayReplaceDataBy(marker, offset)
+                ? ""
+                : "it belongs to another set, or is older than this node's data";
+    }
+
+    @Override
+    public void beforeSwap() {
+        stopReaders.run();
+    }
+
+    @Override
+    public void onLoaded(RdbMetadata facts) {
+        exitLoading();
+        dataset.state().fullSyncCompleted();
+        int database = facts.position().map(ReplicationPosition::streamDatabase).orElse(0);
+        if (id.isEmpty()) {
+            lineage.replacedWithoutId();
+            return;
+        }
+        lineage.replacedBy(id.get(), offset, database);
+        membership.applied(offset);
+        facts.marker().ifPresent(marker -> {
+            if (!membership.markerApplied(marker, offset)) {
+                // Unreachable: `mayReplaceDataBy` accepted this marker before the swap.
+                throw new IllegalStateException("the RDB's epoch marker was rejected after it passed validation: " + marker);
+            }
+        });
+    }
+
+    /// Cleans up after a failed full sync. If the old data was dropped, the partial load is dropped too, and a member
+    /// reports that it has no data.
+    @Override
+    public void failed() {
+        exitLoading();
+        if (isEmptied) {
+            dataset.dropData();
+            if (membership.isMember()) {
+                membership.onDataDiscarded();
+            } else {
+                dataset.state().standaloneDataDiscarded();
+            }
+        }
+    }
+
+    /// Makes clients get -LOADING until the full sync completes or fails.
+    void enterLoading() {
+        isHidden = true;
+        dataset.state().beginLoading();
+    }
+
+    /// Blocks clients until this load ends, instead of replying -LOADING.
+    void holdClients() {
+        briefUntilNanos = clock.nanos() + BRIEF_NANOS;
+        dataset.loadProgress().brief(true);
+    }
+
+    void releaseClientsIfOverdue() {
+        if (clock.nanos() - briefUntilNanos >= 0) {
+            dataset.loadProgress().brief(false);
+        }
+    }
+
+    private void exitLoading() {
+        dataset.loadProgress().brief(false);
+        if (isHidden) {
+            isHidden = false;
+            dataset.state().endLoading();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.redisreplicaset.datanode.engine.state;
+
+/// Whether the data in memory is complete, so that it may be served and may overwrite the RDB and AOF files.
+///
+/// A replica may discard its data to make space for a full sync. If that sync fails, the empty data set must not pass
+/// for the real one:
+///
+/// | after | the node | until |
+/// |---|---|---|
+/// | [#beginLoading] | replies -LOADING | [#endLoading] |
+/// | [#memberDataDiscarded] | replies -LOADING | [#fullSyncCompleted] or [#memberPromoted] |
+/// | [#standaloneDataDiscarded] | serves, but keeps its files | [#fullSyncCompleted] or [#allowOverwritingFiles] |
+public final class DatasetState {
+private boolean isLoading; private boolean awaitsFullSync; private boolean isOnlyOnDisk; private boolean skipsChecksums;
+
+public void beginLoading() { isLoading = true; }
+
+public void endLoading() { isLoading = false; }
+
+public void memberDataDiscarded() { awaitsFullSync = true; }
+
+public void standaloneDataDiscarded() { isOnlyOnDisk = true; }
+
+public void fullSyncCompleted() { awaitsFullSync = false; isOnlyOnDisk = false; }
+
+public void memberPromoted() { awaitsFullSync = false; }
+
+/// Called when a client declares the data in memory valid: by REPLICAOF NO ONE, FLUSHALL, BGREWRITEAOF, or a
+/// write that must reach the AOF.
+public void allowOverwritingFiles() { isOnlyOnDisk = false; }
+
+/// Whether an RDB or AOF is being loaded, or a full sync must finish before the data may be read or saved.
+public boolean isLoading() { return isLoading || awaitsFullSync; }
+
+/// Whether a failed full sync left a standalone replica empty, so that only its files have the data. They are
+/// then not overwritten automatically or at shutdown.
+public boolean isOnlyOnDisk() { return isOnlyOnDisk; }
+
+/// Whether loads ignore RDB checksum errors, so that tests can exercise the deeper validation.
+public boolean skipsChecksums() { return skipsChecksums; }
+
+/// Implements `DEBUG SET-SKIP-CHECKSUM-VALIDATION`.
+public void skipChecksums(boolean skips) { skipsChecksums = skips; }
+}

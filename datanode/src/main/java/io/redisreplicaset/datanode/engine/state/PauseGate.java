@@ -1,0 +1,59 @@
+package io.redisreplicaset.datanode.engine.state;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
+
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// Tracks the pauses from CLIENT PAUSE, FAILOVER and shutdown, and decides which requests must wait.
+public final class PauseGate {
+    private long endMillis;
+    private boolean onlyWrites;
+    private boolean isSet;
+
+    private final Set<WritePauseReason> holds = EnumSet.noneOf(WritePauseReason.class);
+
+    /// Starts or extends a CLIENT PAUSE. The later deadline wins, and ALL wins over WRITE.
+    public void pause(long untilMillis, boolean writesAlone, long nowMillis) {
+        boolean isRunning = isPausedByClient(nowMillis);
+        onlyWrites = isRunning ? onlyWrites && writesAlone : writesAlone;
+        endMillis = isRunning ? Math.max(endMillis, untilMillis) : untilMillis;
+        isSet = true;
+    }
+
+    public void end() {
+        isSet = false;
+    }
+
+    public void holdWrites(WritePauseReason why, boolean wanted) {
+        if (wanted) {
+            holds.add(why);
+        } else {
+            holds.remove(why);
+        }
+    }
+
+    public boolean isPaused(long nowMillis) {
+        return !holds.isEmpty() || isPausedByClient(nowMillis);
+    }
+
+    /// CLIENT PAUSE is in force.
+    public boolean isPausedByClient(long nowMillis) {
+        return isSet && nowMillis < endMillis;
+    }
+
+    public void endIfOver(long nowMillis) {
+        isSet = isPausedByClient(nowMillis);
+    }
+
+    public boolean holds(EffectiveFlags request, long nowMillis) {
+        if (!isPaused(nowMillis)) {
+            return false;
+        }
+        if (isPausedByClient(nowMillis) && !onlyWrites) {
+            return true;
+        }
+        return request.has(CommandFlag.WRITE) || request.has(CommandFlag.MAY_REPLICATE);
+    }
+}

@@ -1,0 +1,76 @@
+package io.redisreplicaset.datanode.engine.state;
+
+import io.redisreplicaset.datanode.script.ScriptEngine;
+import io.redisreplicaset.datanode.script.ScriptSources;
+import io.redisreplicaset.datanode.script.ScriptSources.Source;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Replicated state outside the keyspace: loaded scripts and the `notify-keyspace-events` override. It is the result of
+/// all state records up to one replication offset.
+///
+/// A record is a name and a value, identical in the replication stream, the AOF and RDB aux fields. The format is in
+/// `docs/node-protocol.md`.
+public final class RuntimeState {
+    static final String EVENTS = "replicaset-events";
+    static final String SCRIPT_LOAD = "replicaset-script-load";
+    static final String SCRIPT_EVAL = "replicaset-script-eval";
+    static final String SCRIPT_FLUSH = "replicaset-script-flush";
+
+    private static final Pattern EVENTS_VALUE = Pattern.compile("([A-Za-z$]{0,64}),([A-Za-z$]{0,64})");
+
+    /// A value of `notify-keyspace-events` from CONFIG SET.
+    ///
+    /// @param configured the configured value at that time. The override applies only while that is unchanged, so a
+    ///     later change of the spec wins, even one made while no member was running
+    record EventsOverride(String value, String configured) {}
+
+    private final ScriptSources scripts = new ScriptSources();
+    private Optional<EventsOverride> events = Optional.empty();
+
+    ScriptSources scripts() {
+        return scripts;
+    }
+
+    Optional<EventsOverride> events() {
+        return events;
+    }
+
+    /// Applies one replicated change to the script cache or `notify-keyspace-events`. Unknown names are ignored.
+    ///
+    /// @return whether the name is known
+    public boolean apply(String name, byte[] value) {
+        switch (name) {
+            case EVENTS -> events = parse(value);
+            case SCRIPT_LOAD -> scripts.add(ScriptEngine.digest(value), new Source(value, true));
+            case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
+            case SCRIPT_FLUSH -> scripts.clear();
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Emits the name-value pairs that recreate the cached scripts and the `notify-keyspace-events` override.
+    void forEachRecord(BiConsumer<String, byte[]> records) {
+        if (events.isPresent()) {
+            records.accept(EVENTS, render(events));
+        }
+        scripts.all().forEach(source -> records.accept(source.isLoaded() ? SCRIPT_LOAD : SCRIPT_EVAL, source.text()));
+    }
+
+    /// Encodes a `notify-keyspace-events` override as `<value>,<configured>` for [#EVENTS]; empty for no override.
+    static byte[] render(Optional<EventsOverride> events) {
+        return Ascii.bytes(events.map(set -> set.value + "," + set.configured).orElse(""));
+    }
+
+    private static Optional<EventsOverride> parse(byte[] value) {
+        Matcher found = EVENTS_VALUE.matcher(new String(value, StandardCharsets.US_ASCII));
+        return found.matches() ? Optional.of(new EventsOverride(found.group(1), found.group(2))) : Optional.empty();
+    }
+}

@@ -1,0 +1,16 @@
+/// Server state that many components share.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [Diagnostics], [NodeIdentity] | the counters and logs that INFO reports; run id, start time and certificates |
+/// | [Dataset], [DatasetState] | keys, functions and cached scripts; whether they may be served and saved |
+/// | [ClientState] | all clients, with their subscriptions, watched keys and ACL users |
+/// | [BusyClock] | how long the main thread has been busy |
+/// | [Functions] | stores the function libraries |
+/// | [PauseGate] | pauses, their reasons, and postponed requests |
+/// | [RuntimeState], [RuntimeStateReplicator] | `notify-keyspace-events` and loaded scripts; their replication |
+/// | [LoadProgress] | the progress of an RDB load |
+@NullMarked
+package io.redisreplicaset.datanode.engine.state;
+
+import org.jspecify.annotations.NullMarked;

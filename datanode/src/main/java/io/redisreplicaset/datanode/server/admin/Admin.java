@@ -1,0 +1,252 @@
+package io.redisreplicaset.datanode.server.admin;
+import io.redisreplicaset.datanode.server.member.Membership;
+import io.redisreplicaset.datanode.server.process.LogWriter;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.member.Activity;
+import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
+import io.redisreplicaset.datanode.membership.MasterRoute;
+import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Publishes the node's status on each tick, and serves it as probes and metrics on the admin port.
+public final class Admin implements EventLoopTask {
+    /// An event loop that has not run for this long, or for the busy timeout if that is longer, is stuck.
+    private static final long STUCK_MILLIS = 30_000;
+
+    private static final long SCRIPT_VIEW_NANOS = 100_000_000;
+
+    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientRegistry clients;
+    private final MainEventLoop loop;
+    private final Replication replication;
+    private final Optional<Membership> membership;
+    private final BusyLimits limits;
+    private volatile boolean hasPeers;
+    private long nextScriptViewNanos;
+    private volatile NodeView view = NodeView.starting();
+    private @Nullable AdminServer server;
+
+    /// Creates the metrics registry on the first scrape, because the metrics library is larger than the server itself.
+    private final class LazyMetrics {
+        private @Nullable NodeMetrics metrics;
+
+        synchronized String scrape() {
+            NodeMetrics made = metrics;
+            if (made == null) {
+                made = new NodeMetrics(() -> view, Admin.this::activity);
+                metrics = made;
+            }
+            return made.scrape();
+        }
+    }
+
+    public Admin(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryUse memoryUse, ClientRegistry clients, MainEventLoop loop, Replication replication, Optional<Membership> membership) {
+        this.env = env; this.diagnostics = diagnostics; this.dataset = dataset; this.writePath = writePath; this.memoryUse = memoryUse; this.clients = clients;
+        this.loop = loop;
+        this.replication = replication;
+        this.membership = membership;
+        this.limits = BusyLimits.of(env.settings());
+    }
+
+    /// @throws IOException the port can't be bound
+    public void open() throws IOException {
+        int port = (int) env.settings().whole(Directives.ADMIN_PORT);
+        if (port == 0) {
+            return;
+        }
+        String host = env.settings().get(Directives.ADMIN_BIND);
+        InetSocketAddress address = host.equals("*") ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
+        server = AdminServer.start(address, this::live, this::ready, new LazyMetrics()::scrape);
+        env.log().log(NodeLog.Level.NOTICE, "Probes and metrics on port " + port);
+    }
+
+    public void close() {
+        AdminServer open = server;
+        if (open != null) {
+            open.stop();
+        }
+    }
+
+    private Activity activity() {
+        return Activity.of(diagnostics.busy(), view.delays().link(), env.clock().nanos());
+    }
+
+    /// Answers the liveness probe. It passes while a replica set member is in a long command: all members apply
+    /// that command at about the same time, so kubelets would restart them all. The operator restarts them instead,
+    /// in a way that keeps the acknowledged writes on a majority.
+    private AdminServer.ProbeResult live() {
+        long busyMillis = activity().busyMillis();
+        return hasPeers && busyMillis > 0
+                ? new AdminServer.ProbeResult(true, "busy for " + busyMillis + " ms")
+                : loopRuns();
+    }
+
+    private AdminServer.ProbeResult loopRuns() {
+        long sinceMillis = (env.clock().nanos() - loop.lastIterationNanos()) / 1_000_000;
+        return new AdminServer.ProbeResult(
+                sinceMillis < Math.max(STUCK_MILLIS, limits.busyMillis()),
+                "the event loop last ran " + sinceMillis + " ms ago");
+    }
+
+    private AdminServer.ProbeResult ready() {
+        NodeView.Service now = view.service();
+        AdminServer.ProbeResult runs = loopRuns();
+        if (!runs.isGood()) {
+            return runs;
+        }
+        Activity activity = activity();
+        if (now.isReady() && membership.isPresent() && activity.stalledMillis() >= limits.detectionMillis()) {
+            return new AdminServer.ProbeResult(
+                    false, "the replication stream is not applied: " + activity.stallReason());
+        }
+        return new AdminServer.ProbeResult(now.isReady(), now.isReady() ? now.role() : now.notReadyReason());
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        view = buildView();
+        if (env.log() instanceof LogWriter log) {
+            log.role(!replication.producesStream());
+        }
+    }
+
+    @Override
+    public void duringScript(long nowNanos) {
+        if (nowNanos >= nextScriptViewNanos) {
+            nextScriptViewNanos = nowNanos + SCRIPT_VIEW_NANOS;
+            view = buildView();
+        }
+    }
+
+    private NodeView buildView() {
+        Optional<MembershipStatus> status = membership.map(Membership::member).flatMap(ReplicaSetMember::status);
+        hasPeers = status.filter(present -> !present.peers().isEmpty()).isPresent();
+        long replicas = clients.all().stream().filter(Client::isReplica).count();
+        return new NodeView(
+                service(status),
+                member(status),
+                keys(),
+                memory(),
+                traffic(replicas),
+                replication(replicas),
+                source(),
+                new NodeView.Delays(replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
+                diagnostics.identity().certificates());
+    }
+
+    private NodeView.Service service(Optional<MembershipStatus> status) {
+        String role = membership.isEmpty()
+                ? (replication.isReplica() ? "replica" : "master")
+                : status.map(present -> present.role().word()).orElse("starting");
+        return new NodeView.Service(
+                role,
+                notReadyReason(role, status),
+                dataset.state().isLoading(),
+                status.map(MembershipStatus::writesOpen).orElse(role.equals("master")));
+    }
+
+    private static NodeView.Member member(Optional<MembershipStatus> status) {
+        return status.map(present -> new NodeView.Member(present.epoch(), present.promisedEpoch(), present.intact()))
+                .orElse(new NodeView.Member(0, 0, true));
+    }
+
+    private NodeView.Keys keys() {
+        NodeStats stats = diagnostics.stats();
+        return new NodeView.Keys(dataset.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
+    }
+
+    private NodeView.Memory memory() {
+        return new NodeView.Memory(
+                memoryUse.usedBytes(),
+                memoryUse.maxBytes(),
+                EvictionPolicy.of(env.settings().get(Directives.MAX_MEMORY_POLICY))
+                        .isAllKeys(),
+                diagnostics.stats().evictedKeys,
+                diagnostics.stats().errors().of("OOM"));
+    }
+
+    private NodeView.Traffic traffic(long replicas) {
+        NodeStats stats = diagnostics.stats();
+        return new NodeView.Traffic(
+                clients.size() - replicas,
+                writePath.replyGate().heldReplies(),
+                stats.connectionsReceived,
+                stats.commandsProcessed,
+                stats.netInputBytes,
+                stats.netOutputBytes);
+    }
+
+    private NodeView.Replication replication(long replicas) {
+        return new NodeView.Replication(
+                replication.offset(),
+                writePath.stream().allocatedBytes(),
+                replication.link().downMillis(),
+                replicas,
+                diagnostics.stats().fullSyncs,
+                diagnostics.stats().partialSyncs);
+    }
+
+    /// Returns the reason why the node is not ready for clients, or an empty string if it is ready.
+    private String notReadyReason(String role, Optional<MembershipStatus> status) {
+        if (dataset.state().isLoading()) {
+            return dataset.loadProgress().text();
+        }
+        return switch (role) {
+            case "master" ->
+                status.filter(present -> !present.writesOpen() && !present.paused() && !isReadOnlyMaster())
+                        .map(present -> "writes are rejected: the master can't reach a majority of the replica set")
+                        .orElse("");
+            case "replica" -> replicaNotReadyReason();
+            default -> "the node is " + role + ": waiting for the coordinator to assign a role";
+        };
+    }
+
+    /// Whether this master rejects writes on purpose but serves reads, as during a migration from or to another server.
+    private boolean isReadOnlyMaster() {
+        return membership
+                .filter(present -> present.member().masterRoute() instanceof MasterRoute.Here)
+                .isPresent();
+    }
+
+    private NodeView.Source source() {
+        return membership
+                .flatMap(present -> present.member().source())
+                .map(report -> new NodeView.Source(
+                        report.stage() != SourceStage.CUT_OVER,
+                        report.stage() == SourceStage.YIELDED,
+                        report.stage().needsSource() && !report.link().isHealthy(),
+                        report.link().lagBytes(),
+                        report.link().lagMillis()))
+                .orElse(NodeView.Source.NONE);
+    }
+
+    private String replicaNotReadyReason() {
+        LinkReport link = replication.link();
+        if (link.isSynced()) {
+            return "";
+        }
+        return replication.isReplica()
+                ? "the link to the upstream is " + link.status()
+                : "an election has started a later epoch: waiting for the coordinator to assign a role";
+    }
+}

@@ -1,0 +1,147 @@
+package io.redisreplicaset.datanode.server.member;
+import io.redisreplicaset.datanode.server.files.PasswordFile;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.membership.LoadedHistory;
+import io.redisreplicaset.datanode.membership.MembershipConfig;
+import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.client.MasterPort;
+import io.redisreplicaset.datanode.transport.link.PeerLinks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/// The components that make a data node a replica set member: its state machine, peer links and persistent metadata.
+///
+/// @param restoredFor the replica set's id, if the data directory was seeded from a backup
+public record Membership(
+        ReplicaSetMember member, PeerLinks peers, MasterPort masterPort, MetaFile disk, Optional<String> restoredFor) {
+    /// The marker file that a backup restore leaves in the data directory.
+    private static final String RESTORED = "restored";
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// @return empty if `replicaset-id` is not set
+    /// @throws IOException another process has locked the directory, or `node.meta` is corrupt
+    /// @throws ConfigException the replica set settings conflict
+    public static Optional<Membership> configured(EngineCore core, MainEventLoop loop, Path directory)
+            throws IOException, ConfigException {
+        Settings settings = core.env().settings();
+        String setId = settings.get(Directives.REPLICASET_ID);
+        if (setId.isEmpty()) {
+            for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
+                long port = settings.whole(directive);
+                if (port != 0) {
+                    throw new ConfigException(
+                            directive.name() + ": wanted 0 on a node without replicaset-id, got " + port);
+                }
+            }
+            return Optional.empty();
+        }
+        if (!settings.get(Directives.REPLICA_OF).isNone()) {
+            throw new ConfigException(
+                    "replicaof: not allowed with replicaset-id, because the coordinator assigns each " + "member's upstream");
+        }
+        requireOwnSentinelPort(settings);
+        MembershipConfig config;
+        try {
+            config = config(settings, setId);
+        } catch (IllegalArgumentException invalid) {
+            throw new ConfigException("replicaset: " + invalid.getMessage());
+        }
+        applyDurability(settings);
+        InternalPassword password = PasswordFile.internalPassword(settings);
+        MetaFile disk = MetaFile.lock(directory);
+        disk.damage().ifPresent(what -> core.env().log().warning("One of the two copies in node.meta is corrupt; using the other: " + what));
+        ReplicaSetMember member = new ReplicaSetMember(core, config, password);
+        PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
+        MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
+        Optional<String> restoredFor = Optional.of(setId).filter(_ -> Files.exists(directory.resolve(RESTORED)));
+        return Optional.of(new Membership(member, peers, masterPort, disk, restoredFor));
+    }
+
+    /// With `quorum-fsync` every write is fsynced, whatever else the settings say.
+    static void applyDurability(Settings settings) {
+        if (settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
+            settings.set(Directives.APPEND_ONLY, true);
+            settings.set(Directives.APPEND_FSYNC, "always");
+            settings.set(Directives.NO_FSYNC_ON_REWRITE, false);
+        }
+    }
+
+    private static void requireOwnSentinelPort(Settings settings) throws ConfigException {
+        long port = settings.whole(Directives.REPLICASET_SENTINEL_PORT);
+        if (port != 0
+                && (port == settings.whole(Directives.PORT)
+                        || port == settings.whole(Directives.REPLICASET_MASTER_PORT))) {
+            throw new ConfigException("replicaset-sentinel-port: must differ from port and replicaset-master-port, got " + port);
+        }
+    }
+
+    private static MembershipConfig config(Settings settings, String setId) {
+        return new MembershipConfig(
+                setId,
+                settings.get(Directives.REPLICASET_NAME),
+                !settings.get(Directives.REPLICASET_DURABILITY).equals("async"),
+                settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync"),
+                settings.get(Directives.REPLICASET_ISOLATION).equals("close-writes"),
+                settings.whole(Directives.REPLICASET_ISOLATION_MILLIS) * NANOS_PER_MILLI,
+                settings.whole(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_PER_MILLI);
+    }
+
+    /// @param mainThread runs tasks on the main thread
+    public void connect(Replication replication, Engine engine, Snapshots snapshots, Executor mainThread) {
+        var memory = new ReplicaSetMember.MemberDisk(disk, new DiskThread("meta-disk"), mainThread);
+        member.connect(new ReplicaSetMember.Ports(
+                memory, replication.memberReplication(), peers, masterPort, new Clients(engine), snapshots));
+    }
+
+    private record Clients(Engine engine) implements ReplicaSetMember.ClientService {
+        @Override
+        public void dropClients(String error) {
+            engine.dropClients(error);
+        }
+
+        @Override
+        public void carryClients() {
+            engine.handOffClients();
+        }
+    }
+
+    /// Starts membership once the data is loaded.
+    ///
+    /// @param everyAckWasOnDisk whether the AOF records that every acknowledged write was on disk
+    /// @throws IllegalArgumentException the directory belongs to another replica set
+    public void boot(RdbMetadata facts, boolean everyAckWasOnDisk) {
+        // Ignore the epoch and voter list in a backup that another replica set made: the restored data starts a new
+        // replication history.
+        Optional<HistoryMarker> marker = facts.marker()
+                .map(HistoryMarker::parse)
+                .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));
+        if (restoredFor.isPresent()) {
+            member.beganWithBackup();
+        }
+        member.boot(
+                disk.persisted(),
+                new LoadedHistory(
+                        marker,
+                        facts.position().map(ReplicationPosition::replicationId),
+                        facts.position().map(ReplicationPosition::offset).orElse(0L),
+                        everyAckWasOnDisk));
+    }
+}

@@ -1,0 +1,133 @@
+package io.redisreplicaset.datanode.server.member;
+import io.redisreplicaset.datanode.server.process.SystemMemory;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
+
+import io.redisreplicaset.datanode.acl.InternalUser;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.MembershipControl;
+import io.redisreplicaset.datanode.command.family.acl.ProfileUsers;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Profile;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.login.InternalPassword;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Handles `REPLICASET PROFILE [TRY|KEEP <sealed>]` and delegates all other subcommands. A profile (settings, users and
+/// passwords from the operator) is applied atomically, and only if the node could also start with it.
+public final class ProfileCommand implements MembershipControl {
+    private final MembershipControl member;
+    private final NodeLog log; private final RuntimeChanges runtimeChanges; private final RuntimeStateReplicator runtimeState; private final AccessControl access;
+    private final ProfileFiles files;
+    private Profile active;
+
+    /// The settings, users and passwords last saved to disk, which a restart would load.
+    private Profile persisted;
+
+    /// Applies the operator-provided users and passwords that were read at startup, before any client can connect.
+    public ProfileCommand(MembershipControl member, NodeLog log, RuntimeChanges runtimeChanges, RuntimeStateReplicator runtimeState, AccessControl access, ProfileFiles files) throws ConfigException {
+        this.member = member;
+        this.log = log; this.runtimeChanges = runtimeChanges; this.runtimeState = runtimeState; this.access = access;
+        this.files = files;
+        active = files.first();
+        persisted = active;
+        ProfileUsers.define(access.users(), active);
+        member.password().ifPresent(password -> password.replace(files.first().setPasswords()));
+    }
+
+    @Override
+    public boolean isMember() {
+        return member.isMember();
+    }
+
+    @Override
+    public Optional<InternalPassword> password() {
+        return member.password();
+    }
+
+    @Override
+    public void run(Invocation in) {
+        if (in.client().user().internalUser() != InternalUser.OPERATOR || !in.is(1, "profile")) {
+            member.run(in);
+            return;
+        }
+        if (in.count() == 4 && (in.is(2, "try") || in.is(2, "keep"))) {
+            applyProfile(in);
+        } else if (in.count() != 2) {
+            throw ErrorReply.syntax();
+        }
+        in.reply().integer(active.equals(persisted) ? persisted.serial() : 0);
+    }
+
+    private void applyProfile(Invocation in) {
+        in.secret(3);
+        if (in.node().scripts().isBusy()) {
+            throw in.node().scripts().busy();
+        }
+        InternalPassword password = password().orElseThrow();
+        // Read the argument as bytes: it holds all users and settings, and may exceed the size limit for text
+        // arguments.
+        String text = password.unseal(new String(in.bytes(3), StandardCharsets.US_ASCII))
+                .orElseThrow(() -> new ErrorReply("ERR the profile is not sealed with the password of this node"));
+        try {
+            Profile next = Profile.parse(text);
+            if (next.serial() < persisted.serial()) {
+                throw new ErrorReply(
+                        "STALEPROFILE wanted serial " + persisted.serial() + " or more, got " + next.serial());
+            }
+            ProfileUsers.check(access.users(), next);
+            configure(in, next);
+            ProfileUsers.change(in, active, next);
+            password.replace(next.setPasswords());
+            active = next;
+            if (in.is(2, "keep")) {
+                files.persist(text);
+                persisted = next;
+                log.notice("Applied profile " + next.serial() + " (settings, users and passwords)");
+            }
+        } catch (ConfigException refused) {
+            throw new ErrorReply("BADPROFILE " + refused.getMessage());
+        } catch (IOException failed) {
+            throw new ErrorReply(
+                    "ERR the profile was applied, but can't be saved to disk: " + PlainReason.of(failed));
+        }
+    }
+
+    /// Applies the settings that the operator sent as one CONFIG SET, giving the same values as a restart with them.
+    private void configure(Invocation in, Profile next) throws ConfigException {
+        if (next.config().equals(active.config())) {
+            return;
+        }
+        Settings wanted = next.over(files.base());
+        SystemMemory.fit(wanted, log);
+        Membership.applyDurability(wanted);
+        // Leave out `notify-keyspace-events`: a value that a client set with CONFIG SET stays until the operator
+        // changes that setting.
+        List<Directive<?>> directives = Stream.concat(
+                        active.config().keySet().stream(), next.config().keySet().stream())
+                .distinct()
+                .filter(directive -> !directive.equals(Directives.NOTIFY_EVENTS))
+                .toList();
+        List<String> namesAndValues = directives.stream()
+                .flatMap(directive -> Stream.of(directive.name(), wanted.render(directive)))
+                .toList();
+        try {
+            in.node().config().setFromProfile(namesAndValues);
+        } catch (ErrorReply refused) {
+            throw new ConfigException(refused.text());
+        }
+        directives.forEach(directive -> runtimeChanges.settingConfigured(directive.name()));
+        runtimeState.eventsConfigured(wanted.get(Directives.NOTIFY_EVENTS));
+    }
+}

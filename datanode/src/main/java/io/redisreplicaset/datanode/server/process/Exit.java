@@ -1,0 +1,40 @@
+package io.redisreplicaset.datanode.server.process;
+
+import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+
+/// Exits the process by stopping the event loop.
+public final class Exit implements ProcessExit {
+    private final MainEventLoop loop;
+    private Runnable stopListening = () -> {};
+    private int code;
+
+    public Exit(MainEventLoop loop) {
+        this.loop = loop;
+    }
+
+    /// Sets the action that closes the listening sockets. It runs on the main thread.
+    public void setListenerCloser(Runnable action) {
+        stopListening = action;
+    }
+
+    public int code() {
+        return code;
+    }
+
+    @Override
+    public void exit(int wanted) {
+        code = wanted;
+        loop.stop();
+    }
+
+    @Override
+    public void halt(int wanted) {
+        if (loop.eventLoop().inEventLoop()) {
+            // Close the listening sockets first. On exit the kernel closes them last, which would let a
+            // just-disconnected client reconnect.
+            stopListening.run();
+        }
+        Runtime.getRuntime().halt(wanted);
+    }
+}

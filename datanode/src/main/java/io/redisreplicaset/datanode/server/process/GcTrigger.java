@@ -1,0 +1,89 @@
+package io.redisreplicaset.datanode.server.process;
+
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import java.util.function.LongSupplier;
+
+/// Triggers GC for the garbage that large requests and replies leave in the old generation. Otherwise the JVM would
+/// grow the heap to `-Xmx` (by default 1/4 of RAM) and never return it to the OS.
+///
+/// A collection pauses all clients, for about 20 ms with little live data. It therefore runs only if there is much
+/// garbage, or once heap usage is stable again. Collections for the second reason take at most 1/1000 of the time.
+public final class GcTrigger implements EventLoopTask {
+    /// A heap up to this size is not shrunk.
+    private static final long SMALL_BYTES = 64L << 20;
+
+    /// Garbage above this size is collected immediately, provided it also exceeds the live data.
+    private static final long MAX_GARBAGE_BYTES = 256L << 20;
+
+    /// Heap usage counts as stable while it varies by no more than this. The value exceeds the young generation's
+    /// size, so garbage from small requests does not count as a change.
+    private static final long GROWTH_BYTES = 16L << 20;
+
+    private static final long STABLE_NANOS = 10_000_000_000L;
+
+    private static final int GC_INTERVAL_FACTOR = 1000;
+
+    /// Without `-XX:-ShrinkHeapInSteps`, the JVM needs four collections in a row to return all free memory.
+    private static final int SHRINKING_STEPS = 4;
+
+    /// After a GC, the JVM keeps a heap of up to this multiple of the live data.
+    private static final int FREE_FACTOR = 4;
+
+    private final LongSupplier used;
+    private final LongSupplier committed;
+    private final Runnable collector;
+    private final LongSupplier nanos;
+    private final long smallBytes;
+    private long stableNanos = STABLE_NANOS;
+    private long liveBytes;
+    private long stableBytes;
+    private long stableSinceNanos;
+    private int shrinkCollections;
+
+    public GcTrigger(Runtime runtime, Clock clock) {
+        this(() -> runtime.totalMemory() - runtime.freeMemory(), runtime::totalMemory, runtime::gc, clock::nanos);
+    }
+
+    /// @param used used heap bytes, including garbage
+    /// @param committed committed heap bytes
+    GcTrigger(LongSupplier used, LongSupplier committed, Runnable collector, LongSupplier nanos) {
+        this.used = used;
+        this.committed = committed;
+        this.collector = collector;
+        this.nanos = nanos;
+        // A heap never shrinks below `-Xms`.
+        this.smallBytes = Math.max(SMALL_BYTES, committed.getAsLong());
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        long usedBytes = used.getAsLong();
+        if (Math.abs(usedBytes - stableBytes) > GROWTH_BYTES) {
+            stableBytes = usedBytes;
+            stableSinceNanos = nowNanos;
+            shrinkCollections = 0;
+        }
+        if (usedBytes - liveBytes > Math.max(MAX_GARBAGE_BYTES, liveBytes)) {
+            collect(nowNanos);
+        } else if (nowNanos - stableSinceNanos >= stableNanos && shrinkCollections < SHRINKING_STEPS && mayShrink()) {
+            shrinkCollections++;
+            collect(nowNanos);
+        }
+    }
+
+    /// Whether a GC might shrink the heap. The first one is always tried, to measure the live data. Further ones
+    /// are skipped if much of the heap is live, as with many clients.
+    private boolean mayShrink() {
+        return committed.getAsLong() > Math.max(smallBytes, shrinkCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
+    }
+
+    private void collect(long nowNanos) {
+        long began = nanos.getAsLong();
+        collector.run();
+        stableNanos = Math.max(STABLE_NANOS, (nanos.getAsLong() - began) * GC_INTERVAL_FACTOR);
+        liveBytes = used.getAsLong();
+        stableBytes = liveBytes;
+        stableSinceNanos = nowNanos;
+    }
+}

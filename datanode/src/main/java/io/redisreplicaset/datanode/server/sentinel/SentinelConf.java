@@ -1,0 +1,79 @@
+package io.redisreplicaset.datanode.server.sentinel;
+import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.command.AccessControl;
+
+import io.redisreplicaset.datanode.config.ConfigRewriter;
+import io.redisreplicaset.datanode.config.ConfigText;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.sentinel.SentinelDisk;
+import io.redisreplicaset.datanode.sentinel.SentinelFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The `sentinel.conf` on disk.
+final class SentinelConf implements SentinelDisk {
+    private final NodeLog log; private final AccessControl access;
+    private final ConfigOnDisk file;
+    private final Path directory;
+    private List<String> lastWritten = List.of();
+    private boolean isFailing;
+
+    /// @param directory the base directory for relative script paths
+    SentinelConf(NodeLog log, AccessControl access, ConfigOnDisk file, Path directory) {
+        this.log = log; this.access = access;
+        this.file = file;
+        this.directory = directory;
+    }
+
+    @Override
+    public boolean save(List<List<String>> lines) {
+        try {
+            List<String> text = ConfigRewriter.withUsers(
+                    SentinelFile.rewrite(read(), lines), access.linesForConfig());
+            file.write(text);
+            lastWritten = text;
+            if (isFailing) {
+                log.warning("Saving the config file works again");
+            }
+            isFailing = false;
+        } catch (IOException failed) {
+            if (!isFailing) {
+                log
+                        .warning("Can't save the config file; this Sentinel will not vote until it can: "
+                                + PlainReason.of(failed));
+            }
+            isFailing = true;
+        }
+        return !isFailing;
+    }
+
+    /// Reads the file, or returns the last written contents if it was deleted or emptied. Rewritten with only its
+    /// `sentinel` lines, it would make the next start listen on all interfaces without a password.
+    private List<String> read() throws IOException {
+        try {
+            List<String> lines = file.read();
+            return lines.stream().map(ConfigText::setting).allMatch(Optional::isEmpty) && !lastWritten.isEmpty()
+                    ? lastWritten
+                    : lines;
+        } catch (NoSuchFileException removed) {
+            return lastWritten;
+        }
+    }
+
+    @Override
+    public boolean isExecutable(String path) {
+        try {
+            Path script = directory.resolve(path);
+            return Files.isRegularFile(script) && Files.isExecutable(script);
+        } catch (InvalidPathException noPath) {
+            return false;
+        }
+    }
+}

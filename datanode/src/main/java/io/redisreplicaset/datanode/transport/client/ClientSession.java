@@ -1,0 +1,578 @@
+package io.redisreplicaset.datanode.transport.client;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.ReadSwitch;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.SharedReadBuffer;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// One client connection: parses requests, has the engine execute them, and writes the replies.
+public final class ClientSession extends ChannelInboundHandlerAdapter implements Connection, MainEventLoop.Unflushed {
+
+    private final Engine engine;
+    private final MainEventLoop mainLoop;
+    private final RequestParser parser = new RequestParser(this::allocateArgument);
+    private final QueryBuffer pending;
+    private final OutputBufferLimiter outputGuard;
+    private final SessionHandoff handoff;
+    private final ReadSwitch readSwitch = new ReadSwitch();
+    private final AtomicLong sharedOutput = new AtomicLong();
+
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable Client client;
+    private @Nullable Runnable afterFlush;
+
+    private boolean isReading;
+    private boolean isUnflushed;
+    private boolean isInBatch;
+    private boolean isClosing;
+    private boolean isGone;
+    private boolean isProxied;
+    private boolean isOnIoThread;
+    private String remoteAddress = "?:0";
+    private String localAddress = "?:0";
+    private boolean isLoopback;
+
+    ClientSession(Engine engine, MainEventLoop mainLoop, SessionHandoff handoff) {
+        this.engine = engine;
+        this.handoff = handoff;
+        this.mainLoop = mainLoop;
+        this.pending = new QueryBuffer(
+                engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::hasRoomFor);
+        this.outputGuard = new OutputBufferLimiter(engine);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        context = ctx;
+        isOnIoThread = !ctx.executor().inEventLoop();
+        ConnectionAddresses addresses = ConnectionAddresses.of(ctx.channel());
+        remoteAddress = addresses.remote();
+        localAddress = addresses.local();
+        isLoopback = addresses.isLoopback();
+        client = engine.connected(this);
+        if (client != null && !isLoopback && ProtectedMode.refuses(engine)) {
+            send(ProtectedMode.REFUSAL, 0, ProtectedMode.REFUSAL.length);
+            closeAfterFlush();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        try {
+            int count = bytes.readableBytes();
+            engine.stats().netInputBytes += count;
+            engine.stats().readsProcessed++;
+            if (client == null || isClosing || client.isClosing()) {
+                return;
+            }
+            isReading = true;
+            while (parser.isDiverting() && count > 0) {
+                count -= pending.divert(bytes, mainLoop.scratch());
+            }
+            int unrunBytes = pending.length() + count;
+            if (pending.length() == 0 && count <= mainLoop.scratch().length) {
+                byte[] scratch = mainLoop.scratch();
+                bytes.readBytes(scratch, 0, count);
+                int used = waits(client) ? 0 : runRequests(client, scratch, count);
+                if (!isClosing) {
+                    pending.keep(scratch, used, count);
+                }
+            } else {
+                pending.append(bytes, count);
+                if (!isClosing && !waits(client)) {
+                    runPending(client);
+                }
+            }
+            enforceQueryBufferLimit(client);
+            if (pending.length() == unrunBytes
+                    && !isOnIoThread
+                    && ctx.channel().config().getRecvByteBufAllocator() instanceof SharedReadBuffer buffer) {
+                buffer.readOn();
+            }
+        } finally {
+            bytes.release();
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        isReading = false;
+        if (isOnIoThread) {
+            // Defer the flush, so that the I/O thread is woken once per event-loop iteration.
+            markUnflushed();
+        } else if (mainLoop.kind().defersWrites()) {
+            // With io_uring, flush right away. Batched replies would be submitted only after the whole event-loop
+            // iteration, which may include a long script.
+            flush();
+        } else {
+            isInBatch = true;
+            mainLoop.replies().add(this, pendingBytes());
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (client != null) {
+            engine.recount(client);
+        }
+    }
+
+    /// Whether input must be buffered instead of executed. Even with reading paused, bytes still arrive: those in
+    /// flight, and everything sent before a disconnect.
+    private boolean waits(Client itsClient) {
+        return itsClient.isBlocked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
+    }
+
+    /// Executes the requests in `buffer[0, to)`.
+    ///
+    /// @return the number of bytes consumed
+    private int runRequests(Client itsClient, byte[] buffer, int to) {
+        engine.beginBurst(itsClient);
+        int at = 0;
+        try {
+            long maxBulkBytes = engine.settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+            boolean goesOn = true;
+            int lookedAt = 0;
+            while (goesOn && at < to) {
+                if (at >= lookedAt) {
+                    lookedAt = engine.prefetch(itsClient, buffer, at, to);
+                }
+                // Set the limits for every request, because the previous one may have been an AUTH that raises them.
+                parser.limits(maxBulkBytes, itsClient.isAuthenticated());
+                goesOn = parser.parse(buffer, at, to);
+                if (goesOn) {
+                    at += parser.consumed();
+                    goesOn = engine.run(itsClient, parser.request()) && !isClosing;
+                }
+            }
+        } catch (RespProtocolException broken) {
+            engine.protocolError(itsClient, String.valueOf(broken.getMessage()));
+            at = to;
+        }
+        engine.endBurst(itsClient);
+        parser.releaseRequest();
+        handoff.endOfBurst(context, itsClient);
+        return at;
+    }
+
+    private void runPending(Client itsClient) {
+        pending.drop(runRequests(itsClient, pending.bytes(), pending.length()));
+    }
+
+    private @Nullable SharedBytes allocateArgument(int length) {
+        return engine.pressure().allocateArgument(length, parser.offHeapBytes());
+    }
+
+    private boolean hasRoomFor(long size, boolean isSmall) {
+        QueryBufferBudget room = engine.clients().queryBufferBudget();
+        boolean isUnauthenticated = client != null && !client.isAuthenticated();
+        if ((isSmall ? room.hasForSmall(size) : room.has(size))
+                && (!isUnauthenticated || room.hasForUnauthenticated(size))) {
+            return true;
+        }
+        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size + " bytes of input; query buffers already use " + room.takenBytes() + " bytes of the heap");
+        close();
+        return false;
+    }
+
+    private void enforceQueryBufferLimit(Client itsClient) {
+        pending.countArguments();
+        // Requests that pile up because this node throttles the client do not count towards its query buffer limit.
+        int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
+        if (inputBytes() - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+            engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
+                    + remoteAddress);
+            close();
+        } else if (itsClient.isBlocked() && pending.length() > MAX_BYTES_AHEAD) {
+            readMore(false, StopReason.SENT_AHEAD);
+        }
+    }
+
+    @Override
+    public void resume() {
+        readMore(true, StopReason.SENT_AHEAD);
+        Client itsClient = client;
+        if (itsClient != null && pending.length() > 0 && !isClosing && !readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+            runPending(itsClient);
+        }
+        if (readSwitch.hasEnded()) {
+            // The client has closed its side. Schedule a flush even without replies, because the flush closes the
+            // connection.
+            markUnflushed();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+            // The client's script is still running, possibly in a transaction that subscribes later. Report the
+            // disconnect to the engine only afterwards, or those subscriptions would leak.
+            isGone = true;
+            close();
+            return;
+        }
+        Client itsClient = client;
+        if (itsClient != null) {
+            client = null;
+            engine.disconnected(itsClient);
+        }
+        isClosing = true;
+        pending.clear();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof IOException) {
+            ChannelActions.close(ctx);
+            return;
+        }
+        // An internal error may have left the state inconsistent, so stop the node.
+        mainLoop.fail(cause);
+    }
+
+    @Override
+    public void send(byte[] bytes, int offset, int length) {
+        if (length > PreparedOutput.BUFFER_BYTES) {
+            prepare(bytes, offset, length).send();
+            return;
+        }
+        makeRoom(length);
+        if (length > 0 && !isClosing) {
+            write(copyToBuffer(bytes, offset, length));
+        }
+    }
+
+    @Override
+    public Outgoing prepare(byte[] bytes, int offset, int length) {
+        makeRoom(length);
+        PreparedOutput output = new PreparedOutput(this);
+        output.append(bytes, offset, length);
+        return output;
+    }
+
+    @Override
+    public Outgoing prepare(RespWriter replies) {
+        makeRoom(replies.length());
+        PreparedOutput output = new PreparedOutput(this);
+        replies.writeTo(output);
+        return output;
+    }
+
+    boolean isClosing() {
+        return isClosing;
+    }
+
+    /// Adjusts the count of pending output bytes that reference stored values instead of copying them. Thread-safe,
+    /// because I/O threads call it when they release a buffer.
+    void countSharedOutput(int bytes) {
+        sharedOutput.addAndGet(bytes);
+    }
+
+    @Override
+    public long sharedOutputBytes() {
+        return sharedOutput.get();
+    }
+
+    private void makeRoom(int length) {
+        if (client != null && !isClosing) {
+            engine.outputRoom().reserveOutput(client, length);
+        }
+    }
+
+    /// Copies the bytes into a direct buffer. Closes the connection if none can be allocated.
+    ByteBuf copyToBuffer(byte[] bytes, int offset, int size) {
+        try {
+            return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
+        } catch (OutOfMemoryError full) {
+            engine.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size + " bytes: "
+                    + full.getMessage());
+            close();
+            return Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    void write(ByteBuf piece) {
+        if (isClosing) {
+            piece.release();
+            return;
+        }
+        ChannelActions.write(context(), piece);
+        if (!isReading) {
+            markUnflushed();
+        }
+        outputGuard.check(this, client);
+    }
+
+    @Override
+    public void enforceOutputLimit() {
+        outputGuard.check(this, client);
+    }
+
+    @Override
+    public void markProxied() {
+        isProxied = true;
+    }
+
+    @Override
+    public void acceptHandoff(byte[] state) {
+        handoff.acceptState(state);
+    }
+
+    /// Resumes a session from a [ProxiedClient] or a previous master. Executes and releases `unrun`, the requests not
+    /// yet executed.
+    void takeOver(byte[] state, ByteBuf unrun) {
+        Client itsClient = client;
+        if (itsClient != null && !isClosing) {
+            engine.receive(itsClient, state);
+            pending.append(unrun, unrun.readableBytes());
+            resume();
+            enforceQueryBufferLimit(itsClient);
+        }
+        unrun.release();
+    }
+
+    @Override
+    public boolean asksForMaster() {
+        return isProxied || handoff.canHandOff();
+    }
+
+    @Override
+    public boolean handOff(byte[] state, ByteBuffer waitingRequest) {
+        if (isClosing || readSwitch.hasEnded() || !handoff.canHandOff()) {
+            return false;
+        }
+        ByteBuf input = pending.asReceived();
+        if (input == null) {
+            return false;
+        }
+        ChannelHandlerContext ctx = context();
+        ByteBuf unrun = Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(waitingRequest), input);
+        leaveBatch(ctx);
+        channelInactive(ctx);
+        context = null;
+        handoff.handOff(ctx, state, unrun);
+        return true;
+    }
+
+    /// Closes a half-closed client that blocks on keys. It may be gone, and an element popped for it would be lost.
+    @Override
+    public void waitsForKeys() {
+        if (client != null && readSwitch.hasEnded()) {
+            client.closeAfterReply();
+            markUnflushed();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            readSwitch.end();
+            if (client != null && client.blockReason() instanceof BlockReason.ForKeys) {
+                waitsForKeys();
+            }
+            flush();
+        }
+    }
+
+    private void markUnflushed() {
+        if (!isUnflushed) {
+            isUnflushed = true;
+            mainLoop.flushLater(this);
+        }
+    }
+
+    @Override
+    public void flush() {
+        isUnflushed = false;
+        isInBatch = false;
+        ChannelHandlerContext ctx = context;
+        if (ctx != null) {
+            engine.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
+            ctx.flush();
+        }
+        Client itsClient = client;
+        if (itsClient == null) {
+            return;
+        }
+        engine.recount(itsClient);
+        if (afterFlush != null) {
+            afterFlush.run();
+        }
+        if (!readSwitch.hasEnded() || itsClient.waitsForEndOfIteration()) {
+            return;
+        }
+        if (!isProxied) {
+            close();
+        } else if ((!waits(itsClient) || itsClient.blockReason() instanceof BlockReason.ForKeys)
+                && itsClient.heldBytes() == 0) {
+            closeAfterFlush();
+        }
+    }
+
+    @Override
+    public long pendingBytes() {
+        ChannelHandlerContext ctx = context;
+        if (ctx == null) {
+            return 0;
+        }
+        ChannelOutboundBuffer buffer = ctx.channel().unsafe().outboundBuffer();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+    }
+
+    @Override
+    public int inputBytes() {
+        return pending.receivedBytes();
+    }
+
+    @Override
+    public void discardInput() {
+        pending.clear();
+    }
+
+    @Override
+    public int parsedInputBytes() {
+        return parser.parsedBytes();
+    }
+
+    @Override
+    public int freeInputBytes() {
+        return pending.bytes().length - pending.length() + parser.unfilledOffHeapBytes();
+    }
+
+    @Override
+    public void readMore(boolean wanted, StopReason why) {
+        ChannelHandlerContext ctx = context;
+        if (ctx != null) {
+            readSwitch.setReading(ctx.channel(), wanted, why);
+        }
+        if (wanted && why == StopReason.LONG_SCRIPT) {
+            mainLoop.tasks().execute(() -> {
+                if (isGone) {
+                    channelInactive(context());
+                } else if (client != null && !client.isClosing() && !waits(client)) {
+                    resume();
+                }
+            });
+        }
+    }
+
+    @Override
+    public void closeAfterFlush() {
+        ChannelHandlerContext ctx = context;
+        if (ctx != null && !isClosing) {
+            isClosing = true;
+            ChannelActions.closeAfterWrites(ctx);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (context != null && !isClosing && (isOnIoThread || isUnflushed)) {
+            // Flush now: these replies would otherwise wait for the end of the event-loop iteration, after the close.
+            context.flush();
+        }
+        abort();
+    }
+
+    /// Closes the connection without the replies that have made it exceed its output limit.
+    void abort() {
+        isClosing = true;
+        if (client != null) {
+            // Mark the client as closing now. Netty reports the disconnect only later, and until then a blocked command
+            // such as BLPOP could still be served.
+            client.closeAfterReply();
+        }
+        ChannelHandlerContext ctx = context;
+        if (ctx != null) {
+            leaveBatch(ctx);
+            ChannelActions.close(ctx);
+        }
+    }
+
+    /// Flushes replies batched earlier in this event-loop iteration, so that they are not lost when another client's
+    /// command ends this session.
+    private void leaveBatch(ChannelHandlerContext ctx) {
+        if (isInBatch) {
+            isInBatch = false;
+            ctx.flush();
+        }
+    }
+
+    /// Ends a session that has read nothing, and leaves the connection open for another one.
+    ///
+    /// @return false if the connection is closing, as after a refusal
+    boolean withdraw() {
+        boolean isOpen = client != null && !isClosing;
+        if (isOpen) {
+            engine.stats().connectionsReceived--;
+        }
+        channelInactive(context());
+        context = null;
+        return isOpen;
+    }
+
+    void afterFlush(Runnable task) {
+        afterFlush = task;
+    }
+
+    /// The engine's state for this client; null once the connection is refused or closed.
+    @Nullable
+    Client client() {
+        return client;
+    }
+
+    Channel channel() {
+        return context().channel();
+    }
+
+    public ChannelHandlerContext context() {
+        ChannelHandlerContext ctx = context;
+        if (ctx == null) {
+            throw new IllegalStateException("the client session is not active");
+        }
+        return ctx;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return remoteAddress;
+    }
+
+    @Override
+    public String localAddress() {
+        return localAddress;
+    }
+
+    @Override
+    public boolean isLoopback() {
+        return isLoopback;
+    }
+
+    @Override
+    public int descriptor() {
+        return ConnectionAddresses.descriptor(channel());
+    }
+}

@@ -1,0 +1,223 @@
+package io.redisreplicaset.datanode.transport.client;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.PrewarmedConnections;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.member.NextMaster;
+import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.MasterRoute;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Implements `replicaset-master-port`, which leads to the master from every member of a replica set. Clients reach the
+/// master even if their routing is updated too late or too early.
+///
+/// ```
+///   accepted --this node is the master-------------------------> an ordinary client of this node
+///      |     --another node is the master----------------------> ProxiedClient
+///      '-----> waits, unread --a master becomes known----------> one of the above
+///                            --timeout-------------------------> MASTERDOWN
+/// ```
+/// This port never serves a replica's data. In a switchover, the old master's clients from this port are routed again,
+/// each with its [HandoffBuffer].
+public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, ShutdownParticipants.ProxiedClients {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final MainEventLoop mainLoop;
+    private final Settings settings;
+    private final InternalPassword password;
+    private final Supplier<MasterRoute> directory;
+    private final ProxyConnectQueue connectQueue;
+    private final PrewarmedConnections spares;
+
+    /// All clients that are being proxied or are waiting for a master.
+    private final Set<ProxiedClient> all = new LinkedHashSet<>();
+
+    /// The clients that no master has accepted yet.
+    private final Set<ProxiedClient> awaitingMaster = new LinkedHashSet<>();
+
+    private final Set<ClosingConnection> leaving = new LinkedHashSet<>();
+
+    /// A connection that is no longer served, but must finish closing or handing off before the node exits.
+    interface ClosingConnection {
+        /// Closes the connection if its deadline has passed.
+        void poll(long nowNanos);
+    }
+
+    private MasterRoute lastRoute = new MasterRoute.Nowhere();
+    private long nextPollNanos;
+    private boolean isShuttingDown;
+
+    /// @param password the internal password that proves replica set membership
+    /// @param directory supplies the current route to the master
+    public MasterPort(
+            MainEventLoop mainLoop, Settings settings, InternalPassword password, Supplier<MasterRoute> directory) {
+        this.mainLoop = mainLoop;
+        this.settings = settings;
+        this.password = password;
+        this.directory = directory;
+        this.connectQueue = new ProxyConnectQueue(mainLoop.nanos());
+        this.spares = new PrewarmedConnections(mainLoop);
+    }
+
+    MainEventLoop mainLoop() {
+        return mainLoop;
+    }
+
+    InternalPassword password() {
+        return password;
+    }
+
+    PrewarmedConnections spares() {
+        return spares;
+    }
+
+    @Override
+    public void expect(String host, int port, int clients) {
+        // Only TLS connections are slow enough to be worth opening in advance.
+        if (mainLoop.encryption().isOnLinks(Directives.TLS_REPLICATION)) {
+            mainLoop.spareUpstream()
+                    .keep(
+                            host,
+                            port,
+                            settings.get(Directives.BIND_SOURCE_ADDRESS).isEmpty() ? 1 : 0);
+            spares.keep(host, port, clients + all.size());
+        }
+    }
+
+    /// Creates the connection that proxies one client to the master. In a switchover, the master returns the
+    /// client's session state over it.
+    ProxyConnection link(
+            MasterRoute.There master,
+            ReplicaSetTlsMode.ClientSecurity client,
+            byte[] state,
+            ProxyConnection.Listener listener) {
+        String setId = settings.get(Directives.REPLICASET_ID);
+        List<String> words = List.of("REPLICASET", "CARRY", setId, Long.toString(master.epoch()), client.word());
+        return new ProxyConnection(this, words, state, master, listener);
+    }
+
+    /// Creates a proxy connection to a master of an older release, which does not support session handoff.
+    ProxyConnection plainLink(
+            MasterRoute.There master, ReplicaSetTlsMode.ClientSecurity client, ProxyConnection.Listener listener) {
+        List<String> announcement = new ArrayList<>(
+                List.of("REPLICASET", "CLIENT", settings.get(Directives.REPLICASET_ID), Long.toString(master.epoch())));
+        // Pass on whether the client uses TLS only if connections between nodes are encrypted. Otherwise the master
+        // accepts any client anyway, and its release may not know this argument.
+        if (ReplicaSetTlsMode.of(settings).encryptsLinks()) {
+            announcement.add(client.word());
+        }
+        return new ProxyConnection(this, announcement, null, master, listener);
+    }
+
+    /// Routes a newly accepted connection, or rejects it at `maxclients`.
+    ///
+    /// @param clients the number of clients that this node already serves
+    void admit(ProxiedClient proxied, int clients) {
+        if (all.size() + clients >= settings.whole(Directives.MAX_CLIENTS)) {
+            proxied.refuse("ERR max number of clients reached");
+            return;
+        }
+        awaitMaster(proxied);
+        proxied.poll(directory.get(), mainLoop.nanos());
+    }
+
+    /// Registers a client as waiting for a master, because it has just connected or its previous master has stepped
+    /// down.
+    void awaitMaster(ProxiedClient proxied) {
+        all.add(proxied);
+        awaitingMaster.add(proxied);
+    }
+
+    void addClosing(ClosingConnection connection) {
+        leaving.add(connection);
+    }
+
+    void removeClosing(ClosingConnection connection) {
+        leaving.remove(connection);
+    }
+
+    /// Unregisters a client that is now served locally or has disconnected.
+    void unregister(ProxiedClient proxied) {
+        all.remove(proxied);
+        awaitingMaster.remove(proxied);
+    }
+
+    /// Records that the master accepted a client, and lets the next waiting client proceed immediately.
+    void onProxyEstablished(ProxiedClient proxied) {
+        awaitingMaster.remove(proxied);
+        nextPollNanos = mainLoop.nanos();
+        connectQueue.recordProgress(nextPollNanos);
+    }
+
+    ProxyConnectQueue connectQueue() {
+        return connectQueue;
+    }
+
+    boolean mayConnect() {
+        return connectQueue.mayConnect(mainLoop.encryption().isOnLinks(Directives.TLS_REPLICATION));
+    }
+
+    boolean isShuttingDown() {
+        return isShuttingDown;
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        poll(all, nowNanos);
+        List.copyOf(leaving).forEach(connection -> connection.poll(nowNanos));
+    }
+
+    @Override
+    public void endOfIteration(long nowNanos) {
+        if (awaitingMaster.isEmpty()) {
+            return;
+        }
+        MasterRoute route = directory.get();
+        if (nowNanos >= nextPollNanos || !route.equals(lastRoute)) {
+            lastRoute = route;
+            nextPollNanos = nowNanos + POLL_NANOS;
+            poll(awaitingMaster, nowNanos);
+        }
+    }
+
+    private void poll(Set<ProxiedClient> some, long nowNanos) {
+        if (!some.isEmpty()) {
+            MasterRoute route = directory.get();
+            List.copyOf(some).forEach(proxied -> proxied.poll(route, nowNanos));
+        }
+    }
+
+    @Override
+    public long nanosUntilNextRun(long nowNanos) {
+        return awaitingMaster.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextPollNanos - nowNanos);
+    }
+
+    @Override
+    public void end(boolean wanted) {
+        isShuttingDown = wanted;
+    }
+
+    @Override
+    public boolean areDrained() {
+        return all.isEmpty() && leaving.isEmpty();
+    }
+
+    @Override
+    public void describe(String section, InfoLines lines) {
+        if (section.equals("replicaset")) {
+            lines.add("clients_on_their_way_to_the_master", all.size());
+        }
+    }
+}

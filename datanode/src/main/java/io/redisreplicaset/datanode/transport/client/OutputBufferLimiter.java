@@ -1,0 +1,55 @@
+package io.redisreplicaset.datanode.transport.client;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.OutputLimits;
+import io.redisreplicaset.datanode.engine.Engine;
+import org.jspecify.annotations.Nullable;
+
+/// Enforces `client-output-buffer-limit` by disconnecting the client.
+///
+/// Push messages that wait for a write quorum count towards the limit. Replies that wait for one do not; the client's
+/// next requests are delayed instead.
+final class OutputBufferLimiter {
+    /// Output below this size is not checked. Redis does not count it either.
+    private static final long CHECK_FROM_BYTES = 16 * 1024;
+
+    private final Engine engine;
+    private long aboveSoftSinceNanos;
+    private boolean isAboveSoft;
+
+    OutputBufferLimiter(Engine engine) {
+        this.engine = engine;
+    }
+
+    /// Checks the limits. Called after each write and periodically, because a soft limit can expire without new output.
+    void check(ClientSession session, @Nullable Client client) {
+        long pending = session.pendingBytes() + (client != null && client.receivesPushes() ? client.heldBytes() : 0);
+        if (client == null || client.isReplica() || pending < CHECK_FROM_BYTES) {
+            isAboveSoft = false;
+            return;
+        }
+        OutputLimits.Limit limit = client.outputLimit(engine.settings().get(Directives.OUTPUT_LIMITS));
+        if (isOver(limit, pending)) {
+            engine.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
+                    + " scheduled to be closed ASAP for overcoming of output buffer limits.");
+            session.abort();
+        }
+    }
+
+    private boolean isOver(OutputLimits.Limit limit, long pending) {
+        if (limit.hardBytes() > 0 && pending >= limit.hardBytes()) {
+            return true;
+        }
+        if (limit.softBytes() == 0 || pending < limit.softBytes()) {
+            isAboveSoft = false;
+            return false;
+        }
+        long now = System.nanoTime();
+        if (!isAboveSoft) {
+            isAboveSoft = true;
+            aboveSoftSinceNanos = now;
+        }
+        return now - aboveSoftSinceNanos > limit.softSeconds() * 1_000_000_000L;
+    }
+}

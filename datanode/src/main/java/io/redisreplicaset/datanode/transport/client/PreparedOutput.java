@@ -1,0 +1,62 @@
+package io.redisreplicaset.datanode.transport.client;
+import io.redisreplicaset.datanode.transport.PacedWrites;
+
+import io.netty.buffer.ByteBuf;
+import io.redisreplicaset.datanode.buffer.ByteSink;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.Connection;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// One client's replies in Netty buffers. Sending is a separate step, so that they can be held until enough replicas
+/// have acknowledged the write.
+final class PreparedOutput implements ByteSink, Connection.Outgoing {
+    /// Larger output is split into buffers of this size, which do not fragment the pool and are each freed once sent.
+    static final int BUFFER_BYTES = 256 * 1024;
+
+    private final ClientSession session;
+    private final List<ByteBuf> buffers = new ArrayList<>(1);
+
+    PreparedOutput(ClientSession session) {
+        this.session = session;
+    }
+
+    @Override
+    public void append(byte[] bytes, int offset, int length) {
+        for (int left = length; left > 0 && !session.isClosing(); left -= BUFFER_BYTES) {
+            buffers.add(session.copyToBuffer(bytes, offset + (length - left), Math.min(left, BUFFER_BYTES)));
+        }
+    }
+
+    @Override
+    public void append(SharedBytes bytes) {
+        if (!session.isClosing()) {
+            PacedWrites.install(session.channel());
+            for (int left = bytes.length(); left > 0; left -= BUFFER_BYTES) {
+                int count = Math.min(left, BUFFER_BYTES);
+                session.countSharedOutput(count);
+                buffers.add(
+                        bytes.retainedByteBuf(bytes.length() - left, count, () -> session.countSharedOutput(-count)));
+            }
+        }
+    }
+
+    @Override
+    public void send() {
+        buffers.forEach(session::write);
+    }
+
+    @Override
+    public byte[] bytes() {
+        byte[] copy = new byte[buffers.stream().mapToInt(ByteBuf::readableBytes).sum()];
+        ByteBuffer target = ByteBuffer.wrap(copy);
+        buffers.forEach(buffer -> target.put(buffer.nioBuffer()));
+        return copy;
+    }
+
+    @Override
+    public void discard() {
+        buffers.forEach(ByteBuf::release);
+    }
+}

@@ -1,0 +1,176 @@
+package io.redisreplicaset.datanode.transport.client;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.QueryBufferPool;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.buffer.ByteSink;
+import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import org.jspecify.annotations.Nullable;
+
+/// A client's query buffer: an incomplete request, or requests queued behind a blocked one. All of it counts against
+/// the [QueryBufferBudget].
+final class QueryBuffer {
+    /// Up to this size, a request's declared length is allocated at once. A larger request's buffer grows as data
+    /// arrives.
+    private static final int MAX_PREALLOCATED_BYTES = 4 * 1024 * 1024;
+
+    /// The buffer grows in large steps, because each one costs a copy and leaves a garbage array.
+    private static final long GROWTH_FACTOR = 8;
+
+    /// The heap overhead of a parsed argument until its command ends. An empty argument takes only 6 bytes on the wire.
+    private static final int ARGUMENT_BYTES = 48;
+
+    private static final int LONG_REQUEST_BYTES = 256 * 1024;
+
+    interface Sender {
+        /// Whether the client may buffer `bytes` more. If not, this disconnects it.
+        boolean hasRoomFor(long bytes, boolean isSmall);
+    }
+
+    private final QueryBufferBudget budget;
+    private final QueryBufferPool spare;
+    private final RequestParser parser;
+    private final Sender sender;
+    private byte[] pending = new byte[0];
+    private int pendingLength;
+    private long argumentsBytes;
+
+    QueryBuffer(QueryBufferBudget budget, QueryBufferPool spare, RequestParser parser, Sender sender) {
+        this.budget = budget;
+        this.spare = spare;
+        this.parser = parser;
+        this.sender = sender;
+    }
+
+    byte[] bytes() {
+        return pending;
+    }
+
+    int length() {
+        return pendingLength;
+    }
+
+    /// The total buffered input: [#length] plus the bytes of large arguments, which are received directly into
+    /// off-heap memory.
+    int receivedBytes() {
+        return (int) Math.min(Integer.MAX_VALUE, pendingLength + parser.offHeapBytes() - parser.unfilledOffHeapBytes());
+    }
+
+    /// Moves input into the off-heap buffer of the large argument that is being received, bypassing the query
+    /// buffer.
+    ///
+    /// @return the number of bytes moved
+    int divert(ByteBuf bytes, byte[] scratch) {
+        int offered = Math.min(bytes.readableBytes(), scratch.length);
+        bytes.getBytes(bytes.readerIndex(), scratch, 0, offered);
+        int taken = parser.divert(scratch, 0, offered);
+        bytes.skipBytes(taken);
+        return taken;
+    }
+
+    /// Rebuilds the unexecuted input as the client sent it, so that a switchover can pass it to the next master.
+    /// Returns null if a part was discarded for lack of memory.
+    @Nullable
+    ByteBuf asReceived() {
+        CompositeByteBuf all = Unpooled.compositeBuffer(Integer.MAX_VALUE);
+        ByteSink sink = new ByteSink() {
+            @Override
+            public void append(byte[] bytes, int offset, int length) {
+                all.addComponent(true, Unpooled.wrappedBuffer(bytes, offset, length));
+            }
+
+            @Override
+            public void append(SharedBytes bytes) {
+                all.addComponent(true, bytes.retainedByteBuf(0, bytes.length()));
+            }
+        };
+        if (parser.writeUnparsed(pending, pendingLength, sink)) {
+            return all;
+        }
+        all.release();
+        return null;
+    }
+
+    /// Discards the first `count` bytes, whose requests have been executed.
+    void drop(int count) {
+        if (count > 0) {
+            pendingLength -= count;
+            System.arraycopy(pending, count, pending, 0, pendingLength);
+        }
+        if (pendingLength == 0) {
+            spare.give(pending);
+            clear();
+        }
+    }
+
+    /// Discards all input. The array is not recycled, since a running request may still read it.
+    void clear() {
+        pendingLength = 0;
+        replacePending(new byte[0]);
+        parser.reset();
+        countArguments();
+    }
+
+    /// Stores the unconsumed rest of a read. The buffer must be empty.
+    void keep(byte[] source, int from, int to) {
+        int length = to - from;
+        if (length == 0) {
+            return;
+        }
+        int size = sizeFor(length);
+        if (sender.hasRoomFor(size, true)) {
+            byte[] next = spare.take(size);
+            System.arraycopy(source, from, next, 0, length);
+            replacePending(next);
+            pendingLength = length;
+        }
+    }
+
+    void append(ByteBuf bytes, int count) {
+        int needed = pendingLength + count;
+        if (needed > pending.length) {
+            int size = sizeFor(needed);
+            if (!sender.hasRoomFor(size, false)) {
+                return;
+            }
+            byte[] next = spare.take(size);
+            System.arraycopy(pending, 0, next, 0, pendingLength);
+            replacePending(next);
+        }
+        bytes.readBytes(pending, pendingLength, count);
+        pendingLength = needed;
+    }
+
+    /// Chooses the new buffer size: a multiple of the old one, capped at the current request's known length. If the
+    /// memory budget is short, returns just `needed`.
+    private int sizeFor(int needed) {
+        long missing = parser.bytesMissing(needed);
+        long known = missing > 1 ? needed + missing : needed;
+        if (parser.parsedBytes() > LONG_REQUEST_BYTES) {
+            // The total length of a request with many arguments is unknown. Grow by 1/4 to avoid copying it on every
+            // read.
+            known = Math.max(known, parser.parsedBytes() * 5L / 4);
+        }
+        long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES)));
+        boolean hasRoom = budget.has(size);
+        return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+    }
+
+    private void replacePending(byte[] next) {
+        budget.resized(pending.length, next.length);
+        pending = next;
+    }
+
+    /// Charges the per-argument overhead of an incomplete request to the memory budget.
+    void countArguments() {
+        long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
+        if (bytes <= argumentsBytes || sender.hasRoomFor(bytes - argumentsBytes, bytes < MainEventLoop.READ_BYTES)) {
+            budget.resized(argumentsBytes, bytes);
+            argumentsBytes = bytes;
+        }
+    }
+}

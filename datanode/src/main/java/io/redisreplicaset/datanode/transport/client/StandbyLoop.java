@@ -1,0 +1,279 @@
+package io.redisreplicaset.datanode.transport.client;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.StandbyThread;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import io.redisreplicaset.datanode.engine.member.BusyResponder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The event loop that keeps a replica set member reachable while its main thread is busy. It never waits for the main
+/// thread.
+///
+/// It accepts the connections of `port`, and owns the sockets of the operator and of incoming heartbeats
+/// ([ControlConnection]). All other sockets belong to their home loop (the main loop or an I/O thread), so it adds no
+/// cost for clients.
+///
+/// ```
+///   accepted --main thread is free--> home loop --first bytes of a control connection--> this loop
+///       '------main thread is busy--> this loop, without a session --main thread is free--> home loop, or stays
+/// ```
+/// Methods run on this loop unless documented otherwise.
+final class StandbyLoop {
+    
+
+    /// Accepting pauses while this many accepted connections are not yet registered with an event loop.
+    private static final int MAX_ARRIVALS = 256;
+
+    /// Limits the connections that were accepted while the main thread is busy and still wait for it. At the limit,
+    /// the oldest unauthenticated one is closed.
+    private static final int MAX_NEWCOMERS = 1024;
+
+    /// The minimum age at which a connection waiting for the main thread may be closed to admit a new one. A burst
+    /// of connections thus survives a short delay.
+    private static final long MIN_STAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long TICK_MILLIS = 50;
+    private static final long PUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long FLUSH_MILLIS = 1000;
+
+
+
+    private record Arrival(Channel channel, EventLoop home) {}
+
+    private static final class Newcomer {
+        final long cameNanos;
+        boolean isLoggedIn;
+
+        /// Continues setting up this connection once the main thread is free. Null during the TLS handshake.
+        @Nullable
+        Runnable resume;
+
+        Newcomer(long cameNanos) {
+            this.cameNanos = cameNanos;
+        }
+    }
+
+    private final MainEventLoop mainLoop;
+    private final BusyResponder responder;
+    private final Supplier<ClientSession> sessions;
+    private final EventLoop loop;
+    private final AtomicLong heldBytes = new AtomicLong();
+
+    /// Accepted connections without an event loop. Drained by the main thread, or by the standby thread while the main
+    /// thread is busy.
+    private final Queue<Arrival> arrivals = new LinkedBlockingQueue<>();
+
+    private final Map<Channel, Newcomer> newcomers = new LinkedHashMap<>();
+    private final Set<ControlConnection> connections = new LinkedHashSet<>();
+    private final Set<Channel> pausedListeners = new LinkedHashSet<>();
+    private final AtomicBoolean isMainCalled = new AtomicBoolean();
+    private boolean wasBusy;
+    private long nextPushNanos;
+
+    /// Starts the thread that answers the operator and peers while the main thread is busy. Called on the main thread.
+    StandbyLoop(MainEventLoop mainLoop, BusyResponder responder, Supplier<ClientSession> sessions) {
+        this.mainLoop = mainLoop;
+        this.responder = responder;
+        this.sessions = sessions;
+        ThreadFactory threads = StandbyThread::new;
+        this.loop = new MultiThreadIoEventLoopGroup(1, threads, mainLoop.kind().handlers()).next();
+        Future<?> _ = loop.scheduleWithFixedDelay(this::tickOrFail, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+
+
+    EventLoop eventLoop() {
+        return loop;
+    }
+
+    MainEventLoop mainLoop() {
+        return mainLoop;
+    }
+
+    BusyResponder responder() {
+        return responder;
+    }
+
+    /// Creates the client session for a new connection. Thread-safe.
+    ClientSession newSession() {
+        return sessions.get();
+    }
+
+    /// Creates a buffer for input that waits for the main thread. All such buffers share one memory limit. Thread-safe.
+    HeldInput newInput() {
+        return new HeldInput(heldBytes);
+    }
+
+    // ------------------------------------------------------------------ new connections
+
+    /// @param prepare sets an accepted channel up, and returns the loop that serves it if it is a client's
+    /// @return the handler of a listening socket
+    ChannelHandler acceptor(Function<Channel, EventLoop> prepare) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext ctx, Object accepted) {
+                Channel channel = (Channel) accepted;
+                arrivals.add(new Arrival(channel, prepare.apply(channel)));
+                callMain();
+                if (responder.isNeeded()) {
+                    takeArrivals();
+                }
+                if (arrivals.size() >= MAX_ARRIVALS && pausedListeners.add(ctx.channel())) {
+                    ctx.channel().config().setAutoRead(false);
+                }
+            }
+        };
+    }
+
+    /// Asks the main thread to register the accepted connections. At most one such task is queued, however long that
+    /// thread is busy.
+    private void callMain() {
+        if (isMainCalled.compareAndSet(false, true)) {
+            mainLoop.tasks().execute(() -> {
+                isMainCalled.set(false);
+                for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
+                    ChannelFuture _ = next.home.register(next.channel);
+                }
+                loop.execute(this::mainIsBack);
+            });
+        }
+    }
+
+    private void mainIsBack() {
+        List<Runnable> due = new ArrayList<>();
+        newcomers.values().removeIf(newcomer -> newcomer.resume != null && due.add(newcomer.resume));
+        due.forEach(Runnable::run);
+        resumeAccepting();
+    }
+
+    private void takeArrivals() {
+        while (!arrivals.isEmpty() && (newcomers.size() < MAX_NEWCOMERS || closeOldestNewcomer())) {
+            Arrival next = arrivals.poll();
+            if (next != null) {
+                Channel channel = next.channel;
+                newcomers.put(channel, new Newcomer(mainLoop.nanos()));
+                ChannelFuture _ = loop.register(channel);
+                ChannelFuture _ = channel.closeFuture().addListener(_ -> loop.execute(() -> newcomers.remove(channel)));
+            }
+        }
+        resumeAccepting();
+    }
+
+    private boolean closeOldestNewcomer() {
+        Optional<Channel> oldest = newcomers.entrySet().stream()
+                .filter(entry -> !entry.getValue().isLoggedIn)
+                .findFirst()
+                .filter(entry -> mainLoop.nanos() - entry.getValue().cameNanos >= MIN_STAY_NANOS)
+                .map(Map.Entry::getKey);
+        oldest.ifPresent(channel -> {
+            newcomers.remove(channel);
+            ChannelActions.close(channel);
+        });
+        return oldest.isPresent();
+    }
+
+    private void resumeAccepting() {
+        if (arrivals.size() < MAX_ARRIVALS) {
+            pausedListeners.forEach(listener -> listener.config().setAutoRead(true));
+            pausedListeners.clear();
+        }
+    }
+
+    /// Runs `resume` on this loop once the main thread is free, or immediately if the channel is not waiting for it. A
+    /// later call for the same channel replaces the callback.
+    void whenMainIsBack(Channel channel, Runnable resume) {
+        Newcomer newcomer = newcomers.get(channel);
+        if (newcomer == null) {
+            resume.run();
+        } else {
+            newcomer.resume = resume;
+            callMain();
+        }
+    }
+
+    void loggedIn(Channel channel) {
+        Newcomer newcomer = newcomers.get(channel);
+        if (newcomer != null) {
+            newcomer.isLoggedIn = true;
+        }
+    }
+
+    // ------------------------------------------------------------------ control connections
+
+    void add(ControlConnection connection) {
+        connections.add(connection);
+    }
+
+    void remove(ControlConnection connection) {
+        connections.remove(connection);
+    }
+
+    private void tickOrFail() {
+        try {
+            tick();
+        } catch (RuntimeException fault) {
+            fail(fault);
+        }
+    }
+
+    private void tick() {
+        boolean isBusy = responder.isNeeded();
+        if (isBusy) {
+            takeArrivals();
+            long nowNanos = mainLoop.nanos();
+            boolean pushes = !wasBusy || nowNanos >= nextPushNanos;
+            if (pushes) {
+                nextPushNanos = nowNanos + PUSH_NANOS;
+            }
+            for (ControlConnection connection : List.copyOf(connections)) {
+                connection.answerIfBusy();
+                if (pushes) {
+                    connection.push(wasBusy ? "alive" : "busy");
+                }
+            }
+        }
+        wasBusy = isBusy;
+    }
+
+    /// Handles an exception on a connection that has no session. Any thread may call it.
+    void failed(ChannelHandlerContext ctx, Throwable cause) {
+        ChannelActions.close(ctx);
+        if (!(cause instanceof IOException || cause instanceof OutOfMemoryError)) {
+            fail(cause);
+        }
+    }
+
+    private void fail(Throwable fault) {
+        mainLoop.tasks().execute(() -> mainLoop.fail(fault));
+    }
+
+    /// Waits until this loop has attempted all queued writes. Called on the main thread before the process exits.
+    void flush() {
+        loop.submit(() -> {}).awaitUninterruptibly(FLUSH_MILLIS);
+    }
+}

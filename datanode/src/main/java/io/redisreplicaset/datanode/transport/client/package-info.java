@@ -1,0 +1,21 @@
+/// Incoming connections: listeners, client sessions, and the proxy to the master.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | `IoThreadBridge` | forwards their events |
+/// | `StandbyLoop`, `ControlConnection` | the loop that answers while the main thread is busy; a connection on it |
+/// | [ConnectionSorter], `HeldInput` | moves a new connection to its loop; input that waits for a session |
+/// | [Listeners], `ProtectedMode` | the listening sockets; `protected-mode` |
+/// | [ClientSession], `OutputBufferLimiter` | one client connection; `client-output-buffer-limit` |
+/// | `PreparedOutput` | a client's output in buffers |
+/// | `QueryBuffer` | a client's query buffer |
+/// | [MasterPort], `ProxiedClient` | the port that always leads to the master; one client on it |
+/// | `ProxyConnectQueue` | limits concurrent proxy connection attempts and the wait for them |
+/// | `ProxyConnection`, `ProxyClosePolicy`, `MaxAgeClosePolicy` | a proxy connection to the master; when to close it |
+/// | `SessionHandoff`, `HandoffBuffer` | hands a session off to the next master; its state and unexecuted requests |
+/// | `HandoffReturnHandler` | returns a client to its proxy |
+/// | `DrainClosePolicy`, `LingeringCloseHandler` | when to close a handed-off connection; loses no replies |
+@NullMarked
+package io.redisreplicaset.datanode.transport.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package io.redisreplicaset.datanode.transport.link;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.member.Heartbeats;
+import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.membership.MembershipConfig;
+import io.redisreplicaset.datanode.membership.PeerAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Maintains one heartbeat connection to each other member of the replica set, and reconnects as long as it is a
+/// member.
+public final class PeerLinks implements Heartbeats, EventLoopTask {
+    private final MainEventLoop mainLoop;
+    private final InternalPassword password;
+    private final Listener listener;
+    private final long periodNanos;
+    private final long replyTimeoutNanos;
+    private final List<PeerLink> links = new ArrayList<>();
+    private long nextRoundNanos;
+
+    public PeerLinks(MainEventLoop mainLoop, InternalPassword password, Listener listener, MembershipConfig config) {
+        this.mainLoop = mainLoop;
+        this.password = password;
+        this.listener = listener;
+        this.periodNanos = config.heartbeatPeriodNanos();
+        this.replyTimeoutNanos = config.heartbeatReplyTimeoutNanos();
+    }
+
+    @Override
+    public void exchangeWith(List<PeerAddress> peers) {
+        links.removeIf(link -> {
+            boolean isGone = !peers.contains(link.address());
+            if (isGone) {
+                link.close();
+            }
+            return isGone;
+        });
+        for (PeerAddress peer : peers) {
+            if (links.stream().noneMatch(link -> link.address().equals(peer))) {
+                links.add(new PeerLink(
+                        peer, mainLoop, listener, password, new ReplyDeadline(replyTimeoutNanos, periodNanos)));
+            }
+        }
+        heartbeatNow();
+    }
+
+    /// Makes the next round of heartbeats due immediately.
+    public void heartbeatNow() {
+        nextRoundNanos = 0;
+    }
+
+    @Override
+    public void endOfIteration(long nowNanos) {
+        if (nowNanos < nextRoundNanos) {
+            return;
+        }
+        nextRoundNanos = nowNanos + periodNanos;
+        for (PeerLink link : links) {
+            link.beat(nowNanos);
+        }
+    }
+
+    @Override
+    public void duringScript(long nowNanos) {
+        endOfIteration(nowNanos);
+    }
+
+    @Override
+    public long nanosUntilNextRun(long nowNanos) {
+        return links.isEmpty() ? Long.MAX_VALUE : Math.max(0, nextRoundNanos - nowNanos);
+    }
+}

@@ -1,0 +1,28 @@
+package io.redisreplicaset.datanode.transport.link;
+
+/// Decides when to close a heartbeat connection that gets no replies. Time during which this process was paused does
+/// not count, because the replies may be waiting unread in the socket. Pure; all times are monotonic.
+final class ReplyDeadline {
+    private final long timeoutNanos;
+    private final long periodNanos;
+    private long checkedAtNanos;
+    private long waitedNanos;
+
+    /// @param periodNanos how often [#isExceeded] is called while the process runs
+    ReplyDeadline(long timeoutNanos, long periodNanos) {
+        this.timeoutNanos = timeoutNanos;
+        this.periodNanos = periodNanos;
+    }
+
+    /// Restarts the timeout when the connection opens or a reply arrives.
+    void restart(long nowNanos) {
+        checkedAtNanos = nowNanos;
+        waitedNanos = 0;
+    }
+
+    boolean isExceeded(long nowNanos) {
+        waitedNanos += Math.clamp(nowNanos - checkedAtNanos, 0, periodNanos);
+        checkedAtNanos = nowNanos;
+        return waitedNanos > timeoutNanos;
+    }
+}

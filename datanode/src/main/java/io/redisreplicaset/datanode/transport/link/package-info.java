@@ -1,0 +1,15 @@
+/// Connections between servers: replication, heartbeats, Sentinel and MIGRATE.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [SourceNetwork] | connects to an external replication source |
+/// | [UpstreamConnector], `UpstreamChannel` | connects a replica to its upstream; one such connection |
+/// | [ReplicaFeed] | the output to one replica |
+/// | [PeerLinks], `PeerLink` | heartbeats to the other members; one heartbeat connection |
+/// | `ReplyDeadline` | when a silent heartbeat connection is replaced |
+/// | [MigrateConnectionPool], `MigrateConnection` | the MIGRATE connection pool; one connection |
+/// | [SentinelLinks] | a Sentinel's connections to servers and to other Sentinels |
+@NullMarked
+package io.redisreplicaset.datanode.transport.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.command.acl;
-
-import org.jspecify.annotations.NullMarked;

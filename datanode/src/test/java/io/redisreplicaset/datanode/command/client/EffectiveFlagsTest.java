@@ -1,0 +1,57 @@
+package io.redisreplicaset.datanode.command.client;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.resp.Request;
+import org.junit.jupiter.api.Test;
+
+final class EffectiveFlagsTest {
+    private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
+            .flags(CommandFlag.READONLY, CommandFlag.FAST)
+            .container().spec();
+    private static final CommandSpec PING = define(CommandGroup.GENERIC, "ping", -1, "1.0.0", "")
+            .flags(CommandFlag.FAST)
+            .container().spec();
+    private static final CommandSpec EXEC = define(CommandGroup.GENERIC, "exec", 1, "1.0.0", "")
+            .flags(CommandFlag.TRANSACTION, CommandFlag.EXECUTES, CommandFlag.FAST, CommandFlag.STALE)
+            .container().spec();
+
+    private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
+
+    @Test
+    void are_those_of_the_command_outside_of_a_transaction() {
+        assertThat(new EffectiveFlags(GET, null).isData()).isTrue();
+        assertThat(new EffectiveFlags(GET, null).isQueued()).isFalse();
+        assertThat(new EffectiveFlags(PING, null).isData()).isFalse();
+        assertThat(new EffectiveFlags(EXEC, null).isData()).isFalse();
+    }
+
+    @Test
+    void of_a_queued_request_are_its_own_whatever_waits_before_it() {
+        transaction.queue(GET, Request.of("GET", "a"));
+
+        EffectiveFlags queued = new EffectiveFlags(PING, transaction);
+
+        assertThat(queued.isQueued()).isTrue();
+        assertThat(queued.isData()).isFalse();
+    }
+
+    @Test
+    void of_exec_are_also_those_of_what_it_executes() {
+        transaction.queue(PING, Request.of("PING"));
+        assertThat(new EffectiveFlags(EXEC, transaction).isData()).isFalse();
+        transaction.queue(GET, Request.of("GET", "a"));
+
+        EffectiveFlags exec = new EffectiveFlags(EXEC, transaction);
+
+        assertThat(exec.isQueued()).isFalse();
+        assertThat(exec.isData()).isTrue();
+        assertThat(exec.has(CommandFlag.WRITE)).isFalse();
+        assertThat(exec.lacks(CommandFlag.FAST)).isFalse();
+        assertThat(exec.lacks(CommandFlag.STALE)).isTrue();
+    }
+}

@@ -1,0 +1,72 @@
+package io.redisreplicaset.datanode.command.client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.resp.Request;
+import org.junit.jupiter.api.Test;
+
+final class QueryBufferBudgetTest {
+    private final QueryBufferBudget room = new QueryBufferBudget(1_000);
+
+    @Test
+    void all_clients_share_it() {
+        room.resized(0, 600);
+
+        assertThat(room.has(400)).isTrue();
+        assertThat(room.has(401)).isFalse();
+        assertThat(room.hasForSmall(401)).isTrue();
+        assertThat(room.hasForSmall(526)).isFalse();
+    }
+
+    @Test
+    void what_is_given_back_is_free_again() {
+        room.resized(0, 1_000);
+        room.resized(1_000, 0);
+
+        assertThat(room.takenBytes()).isZero();
+    }
+
+    @Test
+    void a_request_that_waits_counts_until_it_is_let_go() {
+        Request kept = room.keep(Request.of("SET", "a", "x".repeat(500)));
+
+        assertThatThrownBy(() -> room.keep(Request.of("SET", "a", "x".repeat(500))))
+                .isInstanceOf(ErrorReply.class)
+                .hasMessageStartingWith("OOM");
+        room.free(kept);
+
+        assertThat(room.takenBytes()).isZero();
+    }
+
+    @Test
+    void names_that_clients_watch_or_listen_to_share_it() {
+        KeyBytes name = new KeyBytes(new byte[700]);
+        room.keep(name);
+
+        assertThatThrownBy(() -> room.keep(name)).isInstanceOf(ErrorReply.class).hasMessageStartingWith("OOM ");
+
+        room.free(name);
+        assertThat(room.takenBytes()).isZero();
+    }
+
+    @Test
+    void asks_the_heap_whenever_it_has_grown_by_a_megabyte() {
+        boolean[] isFree = {true};
+        QueryBufferBudget large = new QueryBufferBudget(Long.MAX_VALUE, _ -> isFree[0]);
+        Request set = Request.of("SET", "a", "x".repeat(900_000));
+        Request first = large.keep(set);
+        Request second = large.keep(set);
+        large.free(first);
+        large.free(second);
+
+        isFree[0] = false;
+        Request _ = large.keep(set);
+
+        assertThatThrownBy(() -> large.keep(set)).hasMessageStartingWith("OOM ");
+        assertThat(large.has(100)).isTrue();
+        isFree[0] = true;
+        assertThat(large.has(900_000)).isTrue();
+    }
+}

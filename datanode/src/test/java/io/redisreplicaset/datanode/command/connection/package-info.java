@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.command.connection;
-
-import org.jspecify.annotations.NullMarked;

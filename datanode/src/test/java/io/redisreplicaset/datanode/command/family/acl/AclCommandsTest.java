@@ -1,0 +1,208 @@
+package io.redisreplicaset.datanode.command.family.acl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.acl.InternalUser;
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests ACL beyond the recorded Redis transcripts: which clients are disconnected, and where users are stored.
+final class AclCommandsTest {
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest admin = node.client();
+    private final ClientUnderTest ann = node.client();
+
+    private static final class FileInMemory implements AccessControl.UserFile {
+        private byte[] text;
+
+        FileInMemory(String text) {
+            this.text = text.getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public String path() {
+            return "users.acl";
+        }
+
+        @Override
+        public byte[] read() {
+            return text;
+        }
+
+        @Override
+        public void write(byte[] wanted) {
+            text = wanted;
+        }
+    }
+
+    private void makeAnn(String rules) {
+        assertThat(admin.send("ACL SETUSER ann on nopass " + rules)).isEqualTo("+OK");
+        assertThat(ann.send("AUTH ann x")).isEqualTo("+OK");
+    }
+
+    @Test
+    void a_removed_user_loses_its_connections() {
+        makeAnn("+@all");
+
+        assertThat(admin.send("ACL DELUSER ann nobody")).isEqualTo(":1");
+
+        assertThat(ann.isGone()).isTrue();
+        assertThat(admin.isGone()).isFalse();
+    }
+
+    @Test
+    void a_user_who_removes_itself_hears_the_reply() {
+        makeAnn("+@all");
+
+        assertThat(ann.send("ACL DELUSER ann")).isEqualTo(":1");
+
+        assertThat(ann.isGone()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SUBSCRIBE a", "PSUBSCRIBE a", "SSUBSCRIBE a"})
+    void only_a_subscriber_who_lost_a_channel_is_closed(String subscribe) {
+        makeAnn("+@all &a &b");
+        ann.send(subscribe);
+
+        admin.send("ACL SETUSER ann resetchannels &a");
+        assertThat(ann.isGone()).isFalse();
+        admin.send("ACL SETUSER ann resetchannels &b");
+        assertThat(ann.isGone()).isTrue();
+    }
+
+    @Test
+    void rights_that_are_lost_hold_for_what_is_queued_as_well() {
+        makeAnn("+@all ~*");
+        ann.send("MULTI");
+        ann.send("SET a 1");
+        ann.send("GET a");
+
+        admin.send("ACL SETUSER ann -set");
+
+        assertThat(ann.send("EXEC"))
+                .isEqualTo("[-NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
+                        + " call. This command is no longer allowed for the following reason: no permission to execute"
+                        + " the command or subcommand, nil]");
+    }
+
+    @Test
+    void the_user_of_the_set_stays_whatever_is_said_of_users() {
+        ann.client().loggedIn(InternalUser.OPERATOR.user());
+        node.core.clientState().access().useFile(new FileInMemory("user bob on"));
+
+        assertThat(admin.send("ACL SETUSER replicaset on")).startsWith("-ERR ");
+        assertThat(admin.send("ACL DELUSER replicaset")).startsWith("-ERR ");
+        assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
+
+        assertThat(ann.isGone()).isFalse();
+        assertThat(ann.send("ACL WHOAMI")).isEqualTo("\"replicaset\"");
+    }
+
+    @Test
+    void users_are_kept_in_their_file() {
+        FileInMemory file = new FileInMemory("user ann on nopass +@all\n");
+        node.core.clientState().access().useFile(file);
+        assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
+        assertThat(ann.send("AUTH ann x")).isEqualTo("+OK");
+        admin.send("ACL SETUSER bob +get");
+
+        assertThat(admin.send("ACL SAVE")).isEqualTo("+OK");
+        assertThat(new String(file.text, StandardCharsets.UTF_8)).isEqualTo("""
+                        user ann on nopass resetchannels +@all
+                        user bob off resetchannels -@all +get
+                        user default on nopass ~* &* +@all
+                        """);
+        assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
+
+        assertThat(ann.isGone()).isTrue();
+        assertThat(admin.isGone()).isFalse();
+    }
+
+    @Test
+    void the_configuration_gets_a_line_for_each_user_that_requirepass_does_not_make() {
+        admin.send("CONFIG SET requirepass secret");
+        admin.send("ACL SETUSER bob +get");
+        assertThat(node.core.clientState().access().linesForConfig()).containsExactly("user bob off resetchannels -@all +get");
+
+        admin.send("ACL SETUSER default -flushall");
+
+        assertThat(node.core.clientState().access().linesForConfig()).hasSize(2).anyMatch(line -> line.endsWith(" +@all -flushall"));
+    }
+
+    @Test
+    void the_log_tells_who_was_refused_what_and_where() {
+        makeAnn("+multi +eval +set ~a");
+        ann.send("GET a");
+        ann.send("GET a");
+        ann.send("SET b 1");
+        ann.send("EVAL", "return redis.call('get', 'a')", "0");
+        node.turn();
+        ann.send("MULTI");
+        ann.send("SET c 1");
+        admin.send("AUTH eve x");
+        node.clock.advanceMillis(1500);
+
+        String log = admin.send("ACL LOG");
+
+        assertThat(log.lines().toList()).hasSize(1);
+        assertThat(log.split("\\[\"count\", "))
+                .satisfiesExactly(
+                        empty -> assertThat(empty).isEqualTo("["),
+                        auth -> assertThat(auth)
+                                .startsWith(":1, \"reason\", \"auth\", \"context\", \"toplevel\", \"object\", \"AUTH\","
+                                        + " \"username\", \"eve\", \"age-seconds\", \"1.5\", \"client-info\", \"id=1 "),
+                        queued -> assertThat(queued)
+                                .startsWith(":1, \"reason\", \"key\", \"context\", \"multi\", \"object\", \"c\","),
+                        script -> assertThat(script)
+                                .startsWith(":1, \"reason\", \"command\", \"context\", \"lua\", \"object\", \"get\","),
+                        key -> assertThat(key)
+                                .startsWith(":1, \"reason\", \"key\", \"context\", \"toplevel\", \"object\", \"b\","),
+                        twice -> assertThat(twice)
+                                .startsWith(
+                                        ":2, \"reason\", \"command\", \"context\", \"toplevel\", \"object\", \"get\","));
+        assertThat(admin.send("ACL LOG RESET")).isEqualTo("+OK");
+        assertThat(admin.send("ACL LOG")).isEqualTo("[]");
+    }
+
+    @Test
+    void nobody_is_shown_a_password() {
+        admin.send("CONFIG SET slowlog-log-slower-than 0");
+
+        admin.send("ACL SETUSER ann >secret");
+
+        assertThat(admin.send("SLOWLOG GET")).contains("SETUSER").doesNotContain("secret");
+    }
+
+    @Test
+    void a_shard_channel_is_a_channel_and_no_key() {
+        makeAnn("resetkeys resetchannels &news* +@all");
+
+        assertThat(ann.send("SPUBLISH news 1")).isEqualTo(":0");
+        assertThat(ann.send("SPUBLISH other 1")).startsWith("-NOPERM").contains("channels");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GEORADIUS app:none 0 0 1 m STORE app:x STORE secret",
+                "GEORADIUS app:none 0 0 1 m STOREDIST app:x STOREDIST secret",
+                "GEORADIUSBYMEMBER app:none member 1 m STORE app:x STORE secret",
+                "GEORADIUS app:none 0 0 1 m STOREDIST store STORE secret",
+                "XREADGROUP COUNT 1 GROUP g streams STREAMS secret >",
+                "XREADGROUP COUNT 1 GROUP streams store STREAMS secret >"
+            })
+    void no_order_of_options_opens_a_closed_key(String request) {
+        admin.send("ACL SETUSER ann on nopass +@all ~app:* ~store ~STORE ~STREAMS");
+        admin.send("SET secret 1");
+        ann.send("AUTH ann any");
+
+        assertThat(ann.send(request)).startsWith("-NOPERM");
+        assertThat(admin.send("EXISTS secret")).isEqualTo(":1");
+    }
+}

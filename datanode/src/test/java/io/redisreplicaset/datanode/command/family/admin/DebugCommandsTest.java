@@ -1,0 +1,68 @@
+package io.redisreplicaset.datanode.command.family.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class DebugCommandsTest {
+    private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
+    private final ClientUnderTest client = node.client();
+
+    @Test
+    void replies_with_the_error_that_is_wanted() {
+        assertThat(client.send("DEBUG", "ERROR", "WHATEVER it is")).isEqualTo("-WHATEVER it is");
+    }
+
+    @Test
+    void takes_a_payload_in_spite_of_its_checksum_but_no_value_that_is_none() {
+        byte[] string = HexFormat.of().parseHex("000161" + "0a00" + "0000000000000001");
+        byte[] nothing = HexFormat.of().parseHex("630161" + "0a00" + "0000000000000001");
+        assertThat(restore(string)).startsWith("-ERR DUMP payload version or checksum");
+
+        client.send("DEBUG SET-SKIP-CHECKSUM-VALIDATION 1");
+        assertThat(restore(nothing)).isEqualTo("-ERR Bad data format");
+        assertThat(restore(string)).isEqualTo("+OK");
+        assertThat(client.send("GET k")).isEqualTo("\"a\"");
+        assertThat(client.send("INFO stats")).contains("dump_payload_sanitizations:2");
+    }
+
+    private String restore(byte[] payload) {
+        return client.send(ascii("RESTORE"), ascii("k"), ascii("0"), payload);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Test
+    void lets_the_work_by_the_clock_rest() {
+        client.send("DEBUG PAUSE-CRON 1");
+        node.pass(200);
+        assertThat(node.surroundings.asked).doesNotContain("tick");
+
+        client.send("DEBUG PAUSE-CRON 0");
+        node.pass(200);
+        assertThat(Collections.frequency(node.surroundings.asked, "tick")).isEqualTo(1);
+    }
+
+    @Test
+    void writes_all_settings_into_the_configuration() {
+        node.surroundings.fileLines = List.of("# mine", "hz 10");
+
+        assertThat(client.send("DEBUG CONFIG-REWRITE-FORCE-ALL")).isEqualTo("+OK");
+
+        assertThat(node.surroundings.fileLines)
+                .startsWith("# mine", "hz 10")
+                .contains("timeout 0", "maxclients 10000")
+                .noneMatch(line -> line.startsWith("replicaof"));
+        List<String> lines = node.surroundings.fileLines;
+        EngineUnderTest again = new EngineUnderTest(lines.toArray(String[]::new));
+        assertThat(again.client().send("CONFIG GET *")).isEqualTo(client.send("CONFIG GET *"));
+    }
+}

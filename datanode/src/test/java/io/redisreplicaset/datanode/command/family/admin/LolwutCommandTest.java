@@ -1,0 +1,24 @@
+package io.redisreplicaset.datanode.command.family.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import org.junit.jupiter.api.Test;
+
+final class LolwutCommandTest {
+    private final ClientUnderTest client = new EngineUnderTest().client();
+
+    @Test
+    void a_number_names_a_picture() {
+        assertThat(client.send("LOLWUT VERSION 5")).isEqualTo(client.send("LOLWUT VERSION 5"));
+        assertThat(client.send("LOLWUT VERSION 5")).isNotEqualTo(client.send("LOLWUT VERSION 6"));
+    }
+
+    @Test
+    void a_picture_has_the_size_that_was_asked_for_and_the_version_below_it() {
+        assertThat(client.send("LOLWUT 10 3").replace("\\\\", "/"))
+                .isEqualTo("\"" + ("/".repeat(10) + "\\n").repeat(3) + "\\nRedis ver. 7.0.15\\n\"");
+        assertThat(client.send("LOLWUT 1000000 1000000").length()).isLessThan(100_000);
+    }
+}

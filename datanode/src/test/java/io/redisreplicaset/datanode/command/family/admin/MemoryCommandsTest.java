@@ -1,0 +1,91 @@
+package io.redisreplicaset.datanode.command.family.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import org.junit.jupiter.api.Test;
+
+/// Tests MEMORY STATS and related commands.
+final class MemoryCommandsTest {
+    private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
+    private final ClientUnderTest client = node.client();
+
+    @Test
+    void what_is_used_is_overhead_or_data() {
+        client.send("DEBUG POPULATE 1000");
+        client.send("SET a 1 EX 100");
+
+        MemoryUsage facts = node.engine.control().memory();
+
+        assertThat(facts.overhead() + facts.dataset()).isEqualTo(facts.used());
+        assertThat(facts.tables()).isBetween(10_000L, 20_000L);
+        assertThat(facts.peak()).isGreaterThanOrEqualTo(facts.used());
+        assertThat(facts.active()).isGreaterThanOrEqualTo(facts.allocated());
+        assertThat(facts.peakPercent()).isBetween(0.0, 100.0);
+        assertThat(facts.datasetPercent()).isBetween(0.0, 100.0);
+    }
+
+    @Test
+    void stats_have_a_part_for_each_database_that_holds_keys() {
+        client.send("HELLO 3");
+        client.send("SET a 1");
+
+        assertThat(client.send("MEMORY STATS"))
+                .startsWith("{\"peak.allocated\": :")
+                .contains(
+                        "\"db.0\": {\"overhead.hashtable.main\": :10, \"overhead.hashtable.expires\": :0,",
+                        "\"keys.count\": :1",
+                        "\"fragmentation.bytes\": :")
+                .doesNotContain("db.1");
+    }
+
+    @Test
+    void a_new_string_has_no_room_to_spare_and_one_that_grows_has_some() {
+        client.send("SETRANGE a 100000 x");
+        assertThat(node.engine.control().memory().dataset()).isBetween(100_000L, 110_000L);
+
+        client.send("APPEND a " + "x".repeat(950_000));
+        assertThat(node.engine.control().memory().dataset()).isBetween(1_100_000L, 1_120_000L);
+    }
+
+    @Test
+    void a_small_consumer_group_is_gone_with_its_command() {
+        client.send("XADD s 1-1 a b");
+        client.send("XGROUP CREATE s group $");
+        client.send("XGROUP DESTROY s group");
+        node.turn();
+
+        assertThat(client.send("INFO memory")).contains("lazyfreed_objects:0");
+    }
+
+    @Test
+    void the_doctor_needs_some_data_and_then_finds_the_peak() {
+        assertThat(client.send("MEMORY DOCTOR")).contains("too little data");
+
+        client.send("DEBUG POPULATE 200 big 100000");
+        assertThat(client.send("MEMORY DOCTOR")).doesNotContain("At its peak");
+
+        for (int i = 0; i < 140; i++) {
+            client.send("DEL big:" + i);
+        }
+        assertThat(client.send("MEMORY DOCTOR")).contains("At its peak the node used");
+        assertThat(client.send("MEMORY PURGE")).isEqualTo("+OK");
+    }
+
+    @Test
+    void keys_of_a_flushed_database_are_freed_behind_the_command() {
+        client.send("DEBUG POPULATE 5000");
+        client.send("FLUSHALL ASYNC");
+        assertThat(client.send("INFO memory")).contains("lazyfree_pending_objects:5000", "lazyfreed_objects:0");
+
+        while (node.core.dataset().keyspace().hasPendingLazyFree()) {
+            node.turn();
+        }
+
+        assertThat(client.send("INFO memory")).contains("lazyfree_pending_objects:0", "lazyfreed_objects:5000");
+        client.send("CONFIG RESETSTAT");
+        assertThat(client.send("INFO memory")).contains("lazyfreed_objects:0");
+    }
+}

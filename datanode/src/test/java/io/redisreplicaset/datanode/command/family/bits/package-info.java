@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.command.family.bits;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.command.family.hyperloglog;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package io.redisreplicaset.datanode.command.family.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.text.QuotedWords;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests DUMP and RESTORE on one node. The recorded transcripts cover compatibility with redis-server.
+final class DumpCommandsTest {
+    private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
+    private final ClientUnderTest client = node.client();
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private byte[] dump(String key) {
+        byte[] quoted = ascii(client.send("DUMP " + key));
+        return QuotedWords.split(quoted, 0, quoted.length).getFirst();
+    }
+
+    private String restore(String key, byte[] payload) {
+        return client.send(ascii("RESTORE"), ascii(key), ascii("0"), payload);
+    }
+
+    private static String many(int count) {
+        return IntStream.range(0, count).mapToObj(i -> i + " e" + i).collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET k v",
+                "SET k 12345678901",
+                "RPUSH k a 1 a",
+                "SADD k 1 2 3",
+                "SADD k a b",
+                "HSET k a 1 b 2",
+                "ZADD k 1.5 a -inf b",
+                "XADD k 18-1 field value"
+            })
+    void restores_what_it_has_dumped(String command) {
+        client.send(command);
+
+        assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
+
+        assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
+        assertThat(client.send("OBJECT ENCODING copy")).isEqualTo(client.send("OBJECT ENCODING k"));
+    }
+
+    /// A large value is written and read in chunks.
+    @ParameterizedTest
+    @ValueSource(strings = {"RPUSH k ", "SADD k ", "HSET k ", "ZADD k "})
+    void restores_long_values(String command) {
+        client.send(command + many(20_000));
+
+        assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
+
+        assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
+    }
+
+    @Test
+    void restores_a_long_string() {
+        client.send("SET", "k", many(60_000).replace(' ', '.'));
+
+        assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
+
+        assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
+    }
+
+    /// The payloads have a duplicate member, no elements, a member without a score, truncated data, or an unknown type.
+    @ParameterizedTest
+    @ValueSource(strings = {"020201610161", "0200", "0400", "050101", "0301016100", "0c00", "6300", "00c3"})
+    void keeps_nothing_of_what_is_no_value(String valueInHex) {
+        client.send("SET k old");
+        long before = node.core.dataset().keyspace().memory().usedBytes();
+        byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(valueInHex));
+
+        assertThat(restore("new", payload)).isEqualTo("-ERR Bad data format");
+        assertThat(client.send(ascii("RESTORE"), ascii("k"), ascii("0"), payload, ascii("REPLACE")))
+                .isEqualTo("-ERR Bad data format");
+
+        assertThat(client.send("GET k")).isEqualTo("\"old\"");
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isEqualTo(before);
+    }
+
+    /// RESTORE is propagated with an absolute expiry time, as in redis-server 7.0.15.
+    @Test
+    void tells_replicas_the_moment_of_an_end() {
+        client.send("SET k v");
+        byte[] payload = dump("k");
+        String shown = new String(payload, StandardCharsets.ISO_8859_1);
+        long end = node.clock.unixMillis() + 1000;
+        node.history();
+
+        client.send(ascii("RESTORE"), ascii("a"), ascii("1000"), payload, ascii("IDLETIME"), ascii("5"));
+        client.send(ascii("RESTORE"), ascii("b"), ascii("" + end), payload, ascii("ABSTTL"));
+        client.send(ascii("RESTORE"), ascii("b"), ascii("1"), payload, ascii("ABSTTL"), ascii("REPLACE"));
+        client.send(ascii("RESTORE"), ascii("b"), ascii("1"), payload, ascii("ABSTTL"));
+
+        assertThat(node.history())
+                .containsExactly(
+                        "RESTORE a " + end + " " + shown + " IDLETIME 5 ABSTTL",
+                        "RESTORE b " + end + " " + shown + " ABSTTL",
+                        "DEL b");
+    }
+
+    @Test
+    void refuses_a_few_bytes_that_unpack_to_a_larger_element_than_a_client_may_send() {
+        // A list with one LZF-compressed element: an x, then 8,000 back-references of 264 bytes each.
+        String lengths = "80%08x80%08x".formatted(2 + 3 * 8000, 1 + 264 * 8000);
+        String list = "0101c3" + lengths + "0078" + "e0ff00".repeat(8000);
+        byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(list));
+        assertThat(restore("k", payload)).isEqualTo("+OK");
+        client.send("CONFIG SET proto-max-bulk-len 1mb");
+
+        assertThat(restore("copy", payload)).isEqualTo("-ERR Bad data format");
+
+        assertThat(payload).hasSizeLessThan(100_000);
+        assertThat(client.send("EXISTS copy")).isEqualTo(":0");
+    }
+}

@@ -1,0 +1,301 @@
+package io.redisreplicaset.datanode.command.family.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.client.KeyMigration;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the source side of MIGRATE. The test supplies the target server's replies.
+final class MigrateCommandTest {
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+    private final ClientUnderTest other = node.client();
+
+    private KeyMigration transfer() {
+        return node.surroundings.transfers.getLast();
+    }
+
+    private String request(int key) {
+        return new String(transfer().request(key), StandardCharsets.ISO_8859_1);
+    }
+
+    /// Makes the target accept all outstanding keys, and returns the reply to MIGRATE.
+    private String taken() {
+        while (!transfer().isOver()) {
+            transfer().answered(null);
+        }
+        node.turn();
+        return client.received();
+    }
+
+    @Test
+    void a_key_is_deleted_here_when_the_other_server_has_it() {
+        client.send("SET k v");
+        node.history();
+
+        assertThat(client.send("MIGRATE host 6379 k 9 500")).isEmpty();
+        node.turn();
+        assertThat(other.send("GET k")).isEqualTo("\"v\"");
+        assertThat(taken()).isEqualTo("+OK");
+
+        assertThat(other.send("GET k")).isEqualTo("nil");
+        assertThat(node.history()).containsExactly("DEL k");
+        assertThat(transfer().target()).isEqualTo(new KeyMigration.Target("host", 6379, 9, List.of(), 500));
+    }
+
+    @Test
+    void the_other_server_is_told_how_long_the_key_lives() {
+        client.send("SET k v PX 5000");
+        client.send("MIGRATE host 6379 k 0 0 REPLACE");
+
+        assertThat(request(0))
+                .startsWith("*5\r\n$7\r\nRESTORE\r\n$1\r\nk\r\n$4\r\n5000\r\n$")
+                .endsWith("\r\n$7\r\nREPLACE\r\n");
+        assertThat(transfer().target().timeoutMillis()).isEqualTo(1000);
+    }
+
+    @Test
+    void a_copy_stays() {
+        client.send("SET k v");
+        client.send("MIGRATE host 6379 k 0 0 COPY");
+        other.send("APPEND k w");
+
+        assertThat(taken()).isEqualTo("+OK");
+        assertThat(other.send("GET k")).isEqualTo("\"vw\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"APPEND k w", "DEL k", "FLUSHALL", "PERSIST k", "RENAME k l", "SWAPDB 0 1"})
+    void a_key_that_changes_meanwhile_is_left_as_it_is(String change) {
+        client.send("SET k v EX 100");
+        client.send("MIGRATE host 6379 k 0 0");
+        other.send(change);
+        String left = node.engine.info(List.of("keyspace"));
+        node.history();
+
+        assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
+
+        assertThat(node.engine.info(List.of("keyspace"))).isEqualTo(left);
+        assertThat(node.history()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "XACK k g 1-1",
+                "XGROUP CREATE k h 0",
+                "XGROUP SETID k g 0",
+                "XGROUP DESTROY k g",
+                "XREADGROUP GROUP g c STREAMS k >",
+                "XCLAIM k g d 0 1-1",
+                "XAUTOCLAIM k g d 0 0",
+                "XSETID k 9-9"
+            })
+    void what_transactions_may_overlook_is_a_change_all_the_same(String change) {
+        for (int way = 0; way < 3; way++) {
+            client.sendTogether(
+                    "DEL k",
+                    "XADD k 1-1 a b",
+                    "XADD k 2-2 a b",
+                    "XGROUP CREATE k g 0",
+                    "XREADGROUP GROUP g c COUNT 1 STREAMS k >");
+            client.send("MIGRATE host 6379 k 0 0");
+            switch (way) {
+                case 0 -> other.send(change);
+                case 1 -> other.sendTogether("MULTI", change, "EXEC");
+                default -> {
+                    other.send("EVAL", "return redis.call('" + change.replace(" ", "', '") + "')", "0");
+                    node.turn();
+                }
+            }
+
+            assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
+            assertThat(client.send("EXISTS k")).isEqualTo(":1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"XACK k g 7-7", "XINFO STREAM k", "XACK l g 1-1", "XREAD STREAMS k 0"})
+    void a_command_that_changes_nothing_of_a_key_lets_it_move(String command) {
+        for (String key : new String[] {"k", "l"}) {
+            client.sendTogether(
+                    "XADD " + key + " 1-1 a b",
+                    "XGROUP CREATE " + key + " g 0",
+                    "XREADGROUP GROUP g c STREAMS " + key + " >");
+        }
+        client.send("MIGRATE host 6379 k 0 0");
+        other.send(command);
+
+        assertThat(taken()).isEqualTo("+OK");
+    }
+
+    @Test
+    void a_key_whose_time_ends_on_both_sides_has_moved() {
+        client.send("SET k v PX 50");
+        client.send("MIGRATE host 6379 k 0 0");
+        node.pass(60);
+
+        assertThat(taken()).isEqualTo("+OK");
+    }
+
+    @Test
+    void only_keys_that_were_taken_are_deleted() {
+        client.send("MSET a 1 b 2 c 3 d 4");
+        node.history();
+        client.send("MIGRATE", "host", "6379", "", "0", "0", "KEYS", "a", "none", "b", "c", "d");
+        assertThat(transfer().size()).isEqualTo(4);
+
+        transfer().answered(null);
+        transfer().answered("BUSYKEY Target key name already exists.");
+        transfer().answered(null);
+        transfer().failed(KeyMigration.Failure.READING);
+        node.turn();
+
+        assertThat(client.received())
+                .isEqualTo("-ERR Target instance replied with error: BUSYKEY Target key name already exists.");
+        assertThat(other.send("EXISTS a b c d")).isEqualTo(":2");
+        assertThat(node.history()).containsExactly("DEL a c");
+    }
+
+    @Test
+    void a_key_that_is_named_twice_is_deleted_once() {
+        client.send("SET k v");
+        node.history();
+        client.send("MIGRATE", "host", "6379", "", "0", "0", "REPLACE", "KEYS", "k", "k");
+
+        assertThat(taken()).isEqualTo("+OK");
+        assertThat(node.history()).containsExactly("DEL k");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONNECTING, -IOERR error or timeout connecting to the client",
+        "WRITING, -IOERR error or timeout writing to target instance",
+        "READING, -IOERR error or timeout reading to target instance"
+    })
+    void says_where_it_broke_off(KeyMigration.Failure failure, String error) {
+        client.send("SET k v");
+        client.send("MIGRATE host 6379 k 0 0");
+
+        transfer().failed(failure);
+        node.turn();
+
+        assertThat(client.received()).isEqualTo(error);
+        assertThat(other.send("EXISTS k")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_server_that_wants_nothing_from_us_gets_no_key() {
+        client.send("SET k v");
+        client.send("MIGRATE host 6379 k 0 0 AUTH2 user secret");
+
+        transfer().refused("WRONGPASS no");
+        node.turn();
+
+        assertThat(client.received()).isEqualTo("-ERR Target instance replied with error: WRONGPASS no");
+        assertThat(other.send("EXISTS k")).isEqualTo(":1");
+    }
+
+    @Test
+    void nothing_is_deleted_while_clients_are_paused_or_where_the_node_has_become_a_replica() {
+        client.send("MSET a 1 b 2");
+        client.send("MIGRATE host 6379 a 0 0");
+        other.send("CLIENT PAUSE 1000 WRITE");
+        assertThat(taken()).isEmpty();
+        assertThat(other.send("EXISTS a")).isEqualTo(":1");
+        node.pass(1001);
+        assertThat(client.received()).isEqualTo("+OK");
+        assertThat(other.send("EXISTS a")).isEqualTo(":0");
+
+        client.send("MIGRATE host 6379 b 0 0");
+        node.surroundings.isReplica = true;
+        assertThat(taken()).startsWith("-READONLY");
+        assertThat(other.send("EXISTS b")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_client_that_goes_away_leaves_nothing_behind() {
+        client.send("SET k v");
+        long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
+        client.send("MIGRATE host 6379 k 0 0");
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isGreaterThan(taken);
+
+        client.disconnect();
+
+        assertThat(transfer().hasEnded()).isTrue();
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+        transfer().answered(null);
+        node.turn();
+        assertThat(other.send("EXISTS k")).isEqualTo(":1");
+    }
+
+    @Test
+    void what_waited_is_let_go_with_the_answer_and_the_next_move_is_a_new_one() {
+        client.send("MSET a 1 b 2");
+        long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
+        client.send("MIGRATE host 6379 a 0 0");
+        taken();
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+
+        assertThat(client.send("MIGRATE host 6379 b 0 0")).isEmpty();
+        assertThat(taken()).isEqualTo("+OK");
+    }
+
+    @Test
+    void can_wait_neither_in_a_transaction_nor_in_a_script() {
+        client.send("SET k v");
+        client.send("MULTI");
+        client.send("MIGRATE host 6379 k 0 0");
+        client.send("MIGRATE host 6379 none 0 0");
+
+        assertThat(client.send("EXEC"))
+                .startsWith("[-ERR MIGRATE has to wait for another server")
+                .endsWith(", +NOKEY]");
+        client.send("EVAL", "return redis.call('MIGRATE', 'host', '6379', 'k', '0', '0')", "0");
+        node.turn();
+        assertThat(client.received()).startsWith("-ERR MIGRATE has to wait for another server");
+        assertThat(node.surroundings.transfers).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MIGRATE host 6379 k 0 0 AUTH, -ERR syntax error",
+        "MIGRATE host 6379 k 0 0 AUTH2 user, -ERR syntax error",
+        "MIGRATE host 6379 k 0 0 FAST, -ERR syntax error",
+        "MIGRATE host 6379 k 0 soon, -ERR value is not an integer or out of range",
+        "MIGRATE host 6379 k one 0, -ERR value is not an integer or out of range",
+        "MIGRATE host 6379 none 0 0, +NOKEY",
+        "MIGRATE host here k 0 0, -IOERR error or timeout connecting to the client",
+        "MIGRATE host 65536 k 0 0, -IOERR error or timeout connecting to the client",
+    })
+    void refuses_what_it_does_not_understand(String request, String answer) {
+        client.send("SET k v");
+
+        assertThat(client.send(request)).isEqualTo(answer);
+        assertThat(node.surroundings.transfers).isEmpty();
+    }
+
+    @Test
+    void passwords_are_shown_to_nobody_and_the_request_once() {
+        client.send("CONFIG SET slowlog-log-slower-than 0");
+        other.send("MONITOR");
+        client.send("SET k v");
+        client.send("SLOWLOG RESET");
+        client.send("MIGRATE host 6379 k 0 0 AUTH2 user secret");
+        assertThat(taken()).isEqualTo("+OK");
+
+        assertThat(other.received()).containsOnlyOnce("\"MIGRATE\"").doesNotContain("secret");
+        assertThat(client.send("SLOWLOG GET"))
+                .containsOnlyOnce("\"MIGRATE\"")
+                .contains("\"(redacted)\", \"(redacted)\"")
+                .doesNotContain("secret");
+        assertThat(client.send("INFO commandstats")).contains("cmdstat_migrate:calls=1,");
+    }
+}

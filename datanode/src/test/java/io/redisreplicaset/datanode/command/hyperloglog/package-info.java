@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.command.hyperloglog;
-
-import org.jspecify.annotations.NullMarked;

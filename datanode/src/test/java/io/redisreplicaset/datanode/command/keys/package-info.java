@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.command.keys;
-
-import org.jspecify.annotations.NullMarked;

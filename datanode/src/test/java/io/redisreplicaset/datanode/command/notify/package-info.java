@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.command.notify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.command.spec;
+
+import org.jspecify.annotations.NullMarked;

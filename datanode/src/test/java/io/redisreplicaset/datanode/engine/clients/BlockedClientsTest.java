@@ -1,0 +1,290 @@
+package io.redisreplicaset.datanode.engine.clients;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests when, and in which order, clients that are blocked on a key are served.
+final class BlockedClientsTest {
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest first = node.client();
+    private final ClientUnderTest second = node.client();
+    private final ClientUnderTest third = node.client();
+    private final ClientUnderTest other = node.client();
+
+    @Test
+    void who_came_first_is_served_first() {
+        assertThat(first.send("BLPOP q 0")).isEmpty();
+        assertThat(second.send("BRPOP q 0")).isEmpty();
+        assertThat(third.send("BLPOP q 0")).isEmpty();
+
+        assertThat(other.send("RPUSH q 1 2 3")).isEqualTo(":3");
+
+        assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
+        assertThat(second.received()).isEqualTo("[\"q\", \"3\"]");
+        assertThat(third.received()).isEqualTo("[\"q\", \"2\"]");
+        assertThat(other.send("EXISTS q")).isEqualTo(":0");
+    }
+
+    @Test
+    void who_gets_nothing_keeps_the_place() {
+        first.send("BLPOP q 0");
+        second.send("BLPOP q 0");
+        third.send("BLPOP q 0");
+
+        other.send("RPUSH q 1");
+        first.received();
+        first.send("BLPOP q 0");
+        other.send("RPUSH q 2 3");
+
+        assertThat(second.received()).isEqualTo("[\"q\", \"2\"]");
+        assertThat(third.received()).isEqualTo("[\"q\", \"3\"]");
+        assertThat(first.received()).isEmpty();
+    }
+
+    @Test
+    void one_element_serves_one_who_waits_for_several_keys() {
+        first.send("BLPOP a b c 0");
+
+        other.send("RPUSH b x");
+        assertThat(first.received()).isEqualTo("[\"b\", \"x\"]");
+        other.send("RPUSH a y");
+
+        assertThat(first.received()).isEmpty();
+        assertThat(other.send("LLEN a")).isEqualTo(":1");
+        assertThat(first.send("BLPOP c b a 0")).isEqualTo("[\"a\", \"y\"]");
+    }
+
+    @Test
+    void a_key_that_is_named_twice_counts_once() {
+        first.send("BLPOP q q 0");
+        second.send("BLPOP q 0");
+
+        other.send("RPUSH q 1 2");
+
+        assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
+        assertThat(second.received()).isEqualTo("[\"q\", \"2\"]");
+    }
+
+    @Test
+    void a_wait_ends_in_time_and_not_before() {
+        first.send("BLPOP q 0.5");
+        second.send("BLPOP q 0.1");
+        third.send("BLPOP q 0");
+
+        node.pass(99);
+        assertThat(second.received()).isEmpty();
+        node.pass(1);
+        assertThat(second.received()).isEqualTo("nil[]");
+        node.pass(399);
+        assertThat(first.received()).isEmpty();
+        node.pass(1);
+        assertThat(first.received()).isEqualTo("nil[]");
+        node.pass(1_000_000_000);
+        assertThat(third.received()).isEmpty();
+
+        other.send("RPUSH q 1");
+        assertThat(first.received() + second.received()).isEmpty();
+        assertThat(third.received()).isEqualTo("[\"q\", \"1\"]");
+    }
+
+    /// A timeout always returns a null array. Only inside MULTI, where they do not block, do BLMOVE and BRPOPLPUSH
+    /// return a null string instead.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BRPOP q 0.1",
+                "BLMOVE q to LEFT LEFT 0.1",
+                "BRPOPLPUSH q to 0.1",
+                "BLMPOP 0.1 1 q LEFT",
+                "BZPOPMAX q 0.1",
+                "BZMPOP 0.1 1 q MIN"
+            })
+    void whatever_waits_in_vain_hears_of_no_array(String command) {
+        first.send(command);
+
+        node.pass(100);
+
+        assertThat(first.received()).isEqualTo("nil[]");
+    }
+
+    /// A write to the key that does not unblock the client must not restart its timeout.
+    @Test
+    void a_wait_does_not_begin_anew_when_the_key_changes_in_vain() {
+        first.send("BLPOP q 0.5");
+        node.pass(400);
+
+        other.send("SADD q member");
+        node.pass(100);
+
+        assertThat(first.received()).isEqualTo("nil[]");
+    }
+
+    @Test
+    void who_waited_for_a_list_does_not_mind_another_type() {
+        first.send("BLPOP q 0");
+        second.send("BZPOPMIN q 0");
+
+        other.send("SET q text");
+        other.send("DEL q");
+        other.send("SADD q member");
+        other.send("DEL q");
+        assertThat(first.received() + second.received()).isEmpty();
+        other.send("ZADD q 1 member");
+        assertThat(first.received()).isEmpty();
+        assertThat(second.received()).isEqualTo("[\"q\", \"member\", \"1\"]");
+        other.send("RPUSH q 1");
+        assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
+    }
+
+    @Test
+    void in_a_transaction_nobody_waits() {
+        assertThat(first.sendTogether("MULTI", "BLPOP q 0", "BRPOP q 0", "BZPOPMIN q 0", "EXEC"))
+                .endsWith("[nil[], nil[], nil[]]");
+    }
+
+    @Test
+    void what_a_transaction_leaves_is_served_behind_it() {
+        first.send("BLPOP q 0");
+
+        assertThat(other.sendTogether("MULTI", "RPUSH q 1 2", "LPOP q", "LLEN q", "EXEC"))
+                .endsWith("[:2, \"1\", :1]");
+        assertThat(first.received()).isEqualTo("[\"q\", \"2\"]");
+
+        first.send("BLPOP q 0");
+        other.sendTogether("MULTI", "RPUSH q 1", "DEL q", "EXEC");
+        assertThat(first.received()).isEmpty();
+    }
+
+    @Test
+    void another_client_can_end_a_wait() {
+        first.send("BLPOP q 0");
+        second.send("BLPOP q 0");
+        String idOfFirst = Long.toString(first.client().id());
+
+        assertThat(other.send("CLIENT UNBLOCK " + idOfFirst)).isEqualTo(":1");
+        assertThat(first.received()).isEqualTo("nil[]");
+        assertThat(other.send("CLIENT UNBLOCK " + idOfFirst)).isEqualTo(":0");
+        assertThat(other.send("CLIENT UNBLOCK " + second.client().id() + " ERROR"))
+                .isEqualTo(":1");
+        assertThat(second.received()).isEqualTo("-UNBLOCKED client unblocked via CLIENT UNBLOCK");
+
+        other.send("RPUSH q 1");
+        assertThat(other.send("LLEN q")).isEqualTo(":1");
+        assertThat(first.send("PING")).isEqualTo("+PONG");
+        assertThat(node.engine.info(List.of("commandstats", "errorstats")))
+                .contains("errorstat_UNBLOCKED:count=1")
+                .containsPattern("cmdstat_blpop:calls=2,.*,failed_calls=1");
+    }
+
+    @Test
+    void who_has_gone_gets_nothing() {
+        first.send("BLPOP q 10");
+        second.send("BLPOP q 0");
+        first.disconnect();
+
+        other.send("RPUSH q 1");
+
+        assertThat(second.received()).isEqualTo("[\"q\", \"1\"]");
+        node.pass(20_000);
+        assertThat(first.received()).isEmpty();
+    }
+
+    @Test
+    void what_one_moves_on_serves_the_next() {
+        first.send("BLPOP c 0");
+        second.send("BLMOVE b c LEFT RIGHT 0");
+        third.send("BRPOPLPUSH a b 0");
+
+        other.send("RPUSH a x");
+
+        assertThat(third.received()).isEqualTo("\"x\"");
+        assertThat(second.received()).isEqualTo("\"x\"");
+        assertThat(first.received()).isEqualTo("[\"c\", \"x\"]");
+        assertThat(other.send("DBSIZE")).isEqualTo(":0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RENAME list q", "COPY list q", "SORT list STORE q", "LMOVE list q LEFT LEFT"})
+    void it_does_not_matter_how_the_list_got_there(String command) {
+        first.send("BLPOP q 0");
+        other.send("RPUSH list 7");
+
+        other.send(command);
+
+        assertThat(first.received()).as(command).isEqualTo("[\"q\", \"7\"]");
+    }
+
+    @Test
+    void each_database_has_its_own_keys() {
+        first.send("SELECT 3");
+        first.send("BLPOP q 0");
+
+        other.send("RPUSH q 1");
+        assertThat(first.received()).isEmpty();
+        other.send("MOVE q 3");
+        assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
+
+        first.send("BLPOP q 0");
+        other.send("RPUSH q 2");
+        other.send("SWAPDB 0 3");
+        assertThat(first.received()).isEqualTo("[\"q\", \"2\"]");
+    }
+
+    @Test
+    void several_elements_go_to_who_asks_for_several() {
+        first.send("BLMPOP 0 2 a b LEFT COUNT 2");
+        second.send("BZMPOP 0 1 z MAX COUNT 5");
+
+        other.send("RPUSH b 1 2 3");
+        other.send("ZADD z 1 x 2 y");
+
+        assertThat(first.received()).isEqualTo("[\"b\", [\"1\", \"2\"]]");
+        assertThat(second.received()).isEqualTo("[\"z\", [[\"y\", \"2\"], [\"x\", \"1\"]]]");
+    }
+
+    @Test
+    void the_history_tells_what_was_taken_and_not_that_somebody_waited() {
+        first.send("BLPOP a b 0");
+        second.send("BLMOVE b c RIGHT LEFT 0");
+        third.send("BZPOPMAX z 0");
+        other.send("RPUSH b 1 2");
+        other.send("ZADD z 1 m");
+
+        assertThat(node.history())
+                .containsSubsequence("RPUSH b 1 2", "LPOP b", "LMOVE b c RIGHT LEFT", "ZADD z 1 m", "ZPOPMAX z")
+                .noneMatch(line -> line.startsWith("B"));
+    }
+
+    @Test
+    void whoever_was_served_is_read_again_when_nobody_elses_requests_are_under_way() {
+        first.send("BLPOP q 0");
+        int before = first.connection.resumed;
+
+        assertThat(other.send("RPUSH q 1")).isEqualTo(":1");
+        assertThat(first.connection.resumed).isEqualTo(before);
+        node.turn();
+
+        assertThat(first.connection.resumed).isEqualTo(before + 1);
+        assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
+        assertThat(first.send("PING")).isEqualTo("+PONG");
+    }
+
+    @Test
+    void each_key_that_a_client_waits_for_counts_until_the_wait_is_over() {
+        var room = node.core.clientState().clients().queryBufferBudget();
+        ClientUnderTest waiter = node.client();
+        long before = room.takenBytes();
+
+        waiter.send("BLPOP" + " k".repeat(1000) + " 0");
+        assertThat(room.takenBytes() - before).isGreaterThan(200_000);
+        node.client().send("RPUSH k a");
+
+        assertThat(room.takenBytes()).isEqualTo(before);
+    }
+}

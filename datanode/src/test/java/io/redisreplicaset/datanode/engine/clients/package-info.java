@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.engine.clients;
+
+import org.jspecify.annotations.NullMarked;

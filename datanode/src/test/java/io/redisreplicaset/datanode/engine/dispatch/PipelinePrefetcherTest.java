@@ -1,0 +1,104 @@
+package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class PipelinePrefetcherTest {
+    private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
+    private final ClientUnderTest client = node.client();
+    private final RespWriter requests = new RespWriter();
+
+    private int look(int from) {
+        return node.engine.prefetch(client.client(), requests.buffer(), from, requests.length());
+    }
+
+    @Test
+    void looks_at_some_requests_at_a_time_up_to_the_first_that_is_not_whole() {
+        client.send("DEBUG POPULATE 20000");
+        for (int i = 0; i < 50; i++) {
+            requests.request(Ascii.bytes("GET"), Ascii.bytes("key:" + (10_000 + i * 400)));
+        }
+        int whole = requests.length();
+        requests.raw(Ascii.bytes("*2\r\n$3\r\nGE"));
+
+        int first = look(0);
+        assertThat(first).isEqualTo(whole / 50 * 32);
+        assertThat(look(first)).isEqualTo(requests.length());
+    }
+
+    /// Returns the allocations prefetched last for LLEN on three lists, in a database with `keys` other keys.
+    private int[] fetchedAmong(int keys) {
+        client.send("DEBUG POPULATE " + keys);
+        CheckedMemory memory = (CheckedMemory) node.core.dataset().keyspace().memory();
+        memory.prefetch(new int[0], 0, 0);
+        for (int i = 0; i < 3; i++) {
+            client.send("RPUSH list" + i + " element");
+            requests.request(Ascii.bytes("LLEN"), Ascii.bytes("list" + i));
+        }
+        assertThat(look(0)).isEqualTo(requests.length());
+        return memory.lastTouched();
+    }
+
+    @Test
+    void fetches_the_values_of_the_keys_that_will_be_asked_for() {
+        assertThat(fetchedAmong(20_000)).hasSize(3).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void looks_at_nothing_where_the_data_is_in_the_cache_anyway() {
+        assertThat(fetchedAmong(100)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EXISTS a b c", "MSET a d b d c d", "EVAL d 3 a b c d", "XREAD STREAMS a b c d d d"})
+    void knows_the_keys_of_a_command_wherever_they_stand(String command) {
+        client.send("DEBUG POPULATE 20000");
+        List.of("a", "b", "c", "d").forEach(key -> client.send("RPUSH " + key + " element"));
+        request(command);
+
+        look(0);
+
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SADD large %s, SISMEMBER large %s",
+        "HSET large %s value, HGET large %s",
+        "HSETEX large EX 100 FIELDS 1 %s value, HINCRBY large %s 1",
+        "ZADD large 1 %s, ZADD large GT CH 2 %s"
+    })
+    void fetches_the_elements_that_will_be_looked_for_in_a_large_value(String filling, String asking) {
+        client.send("SETRANGE much 1000000 x");
+        for (int i = 0; i < 600; i++) {
+            client.send(filling.formatted("element" + i));
+        }
+        for (int i = 0; i < 3; i++) {
+            request(asking.formatted("element" + i));
+        }
+
+        look(0);
+
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
+                .hasSize(3)
+                .doesNotHaveDuplicates()
+                .doesNotContain(0);
+    }
+
+    private void request(String command) {
+        requests.request(Stream.of(command.split(" ")).map(Ascii::bytes).toArray(byte[][]::new));
+    }
+}

@@ -1,0 +1,415 @@
+package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.membership.WriteVerdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests how scripts interact with other clients: when they run, what they may not do, and how they are killed.
+final class ScriptsTest {
+    private static final String BUSY =
+            "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.";
+
+    private final EngineUnderTest node =
+            new EngineUnderTest("save \"\"", "busy-reply-threshold 100", "enable-debug-command yes");
+    private final ClientUnderTest client = node.client();
+    private final ClientUnderTest other = node.client();
+    private final List<String> meanwhile = new ArrayList<>();
+
+    private String eval(String script) {
+        String atOnce = client.send("EVAL", script, "0");
+        node.turn();
+        return atOnce + client.received();
+    }
+
+    /// Makes a second client send these commands once, during a long-running script.
+    private void meanwhile(String... lines) {
+        node.clock.nanosALook(1_000_000);
+        boolean[] isOver = {false};
+        node.engine.onScriptYield(() -> {
+            if (!isOver[0]) {
+                isOver[0] = true;
+                for (String line : lines) {
+                    meanwhile.add(other.send(line));
+                }
+            }
+        });
+    }
+
+    @Test
+    void a_script_that_takes_long_lets_others_hear_of_it_and_end_it() {
+        meanwhile("GET a", "PING", "SCRIPT KILL", "SCRIPT EXISTS x");
+
+        String answer = eval("while true do pcall(function() while true do end end) end");
+
+        assertThat(meanwhile).containsExactly(BUSY, BUSY, "+OK", BUSY);
+        assertThat(answer).startsWith("-ERR Script killed by user with SCRIPT KILL... script: ");
+        assertThat(other.send("GET a")).isEqualTo("nil");
+        assertThat(node.logged).anyMatch(line -> line.startsWith("Slow script detected"));
+    }
+
+    @Test
+    void a_script_that_has_written_goes_on_to_its_end_and_nobody_sees_half_of_it() {
+        meanwhile("SCRIPT KILL", "MULTI", "EXEC");
+        node.history();
+
+        String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end redis.call('SET','b',2) return 'over'");
+
+        assertThat(meanwhile.getFirst()).startsWith("-UNKILLABLE Sorry the script already executed write commands");
+        assertThat(meanwhile.subList(1, 3))
+                .containsExactly("+OK", "-EXECABORT Transaction discarded because of: " + BUSY.substring(1));
+        assertThat(answer).isEqualTo("\"over\"");
+        assertThat(node.history()).endsWith("MULTI", "SET a 1", "SET b 2", "EXEC");
+    }
+
+    @Test
+    void only_a_shutdown_without_saving_gets_through() {
+        meanwhile("SHUTDOWN", "SHUTDOWN NOSAVE");
+
+        String answer = eval("while true do end");
+
+        assertThat(meanwhile.getFirst()).isEqualTo(BUSY);
+        assertThat(node.surroundings.asked).contains("shutdown NEVER");
+        assertThat(answer).startsWith("-ERR Script killed");
+    }
+
+    @Test
+    void a_shutdown_in_the_middle_of_changes_ends_the_process_at_once() {
+        meanwhile("SHUTDOWN NOSAVE");
+
+        eval("redis.call('SET','a',1) for i=1,1000000 do end");
+
+        assertThat(node.surroundings.asked).contains("abandon");
+    }
+
+    private void deposedMeanwhile() {
+        node.clock.nanosALook(1_000_000);
+        node.engine.onScriptYield(() -> node.surroundings.isReplica = true);
+        node.history();
+    }
+
+    @Test
+    void what_a_script_has_changed_on_a_node_that_is_deposed_meanwhile_ends_its_history_unacknowledged() {
+        deposedMeanwhile();
+
+        String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end return redis.call('SET','b',2)");
+
+        assertThat(answer).isEmpty();
+        assertThat(client.connection.isClosed).isTrue();
+        assertThat(node.history()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 2", "EXEC");
+        node.client().send("PUBLISH channel later");
+        assertThat(node.history()).isEmpty();
+    }
+
+    @Test
+    void a_write_that_changed_nothing_does_not_let_a_script_go_on_where_the_node_was_deposed() {
+        deposedMeanwhile();
+
+        assertThat(eval("redis.call('DEL','none') for i=1,1000000 do end redis.call('SET','a',1)"))
+                .startsWith("-READONLY");
+        assertThat(node.stored(0)).isZero();
+    }
+
+    @Test
+    void replicas_do_not_count_a_key_in_that_had_expired_for_a_script_whose_node_has_closed_writes() {
+        client.send("SADD over 1");
+        client.send("PEXPIRE over 1");
+        node.clock.advanceMillis(2);
+        node.clock.nanosALook(1_000_000);
+        node.engine.control().activeExpiry(false);
+        node.engine.onScriptYield(() -> node.engine.holdWrites(WritePauseReason.SHUTDOWN, true));
+
+        eval("redis.call('SADD','a',2) for i=1,1000000 do end redis.call('SUNIONSTORE','all','a','over')");
+
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_transaction_that_changes_data_behind_a_script_in_which_the_node_was_deposed_changes_nothing() {
+        deposedMeanwhile();
+
+        client.send("MULTI");
+        client.send("EVAL", "for i=1,1000000 do end", "0");
+        client.send("SET a 1");
+        String answer = client.send("EXEC");
+        node.turn();
+
+        assertThat(answer + client.received()).startsWith("-READONLY");
+        assertThat(node.stored(0)).isZero();
+        assertThat(node.history()).isEmpty();
+    }
+
+    @Test
+    void a_script_does_not_begin_to_change_data_where_the_node_was_deposed_meanwhile() {
+        deposedMeanwhile();
+
+        assertThat(eval("for i=1,1000000 do end redis.call('SET','a',1) return 'over'"))
+                .startsWith("-READONLY This node is not the master of its set");
+        assertThat(node.stored(0)).isZero();
+        assertThat(node.history()).isEmpty();
+    }
+
+    @Test
+    void a_script_that_has_only_read_is_answered_by_a_node_that_is_deposed_meanwhile() {
+        deposedMeanwhile();
+
+        assertThat(eval("redis.call('GET','a') for i=1,1000000 do end return 'over'"))
+                .isEqualTo("\"over\"");
+        assertThat(node.history()).isEmpty();
+    }
+
+    @Test
+    void without_a_threshold_nobody_is_served_meanwhile() {
+        client.send("CONFIG SET busy-reply-threshold 0");
+        meanwhile("PING");
+
+        assertThat(eval("for i=1,1000000 do end return 1")).isEqualTo(":1");
+        assertThat(meanwhile).isEmpty();
+    }
+
+    @Test
+    void scripts_of_one_burst_keep_their_order_among_other_commands() {
+        client.sendTogether("SET a 1", "EVAL return(redis.call('INCR','a')) 0", "INCR a", "EVAL return(2) 0", "GET a");
+        node.turn();
+
+        // A real connection would resubmit the rest of the pipeline. The fake one does not.
+        assertThat(client.received()).isEqualTo(":2");
+    }
+
+    @Test
+    void a_read_only_replica_runs_scripts_that_only_read() {
+        node.surroundings.isReplica = true;
+
+        assertThat(eval("return redis.call('GET','a')")).isEqualTo("nil");
+        assertThat(eval("return redis.call('SET','a','b')"))
+                .startsWith("-READONLY You can't write against a read only replica. script: ");
+        assertThat(eval("#!lua\nreturn 1")).startsWith("-READONLY You can't write against a read only replica.");
+        assertThat(eval("#!lua flags=no-writes\nreturn 1")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_transaction_with_a_script_that_may_write_is_none_for_a_replica() {
+        client.send("MULTI");
+        client.send("EVAL", "#!lua\nreturn 1", "0");
+        node.surroundings.isReplica = true;
+
+        assertThat(client.send("EXEC")).startsWith("-EXECABORT Transaction discarded because of: READONLY You can't");
+    }
+
+    @Test
+    void old_data_is_shown_only_to_scripts_that_allow_for_it() {
+        node.surroundings.isReplica = true;
+        node.surroundings.hidesStaleData = true;
+
+        assertThat(eval("return 1")).startsWith("-MASTERDOWN");
+        assertThat(eval("#!lua flags=no-writes,allow-stale\nreturn 1")).isEqualTo(":1");
+        assertThat(eval("#!lua flags=no-writes,allow-stale\nreturn redis.call('GET','a')"))
+                .startsWith("-ERR Can not execute the command on a stale replica script: ");
+        assertThat(eval("#!lua flags=no-writes,allow-stale\nreturn redis.call('ECHO','a')"))
+                .isEqualTo("\"a\"");
+    }
+
+    @Test
+    void without_memory_a_script_can_only_take_less() {
+        client.send("SET", "a", "x".repeat(100_000));
+        client.send("CONFIG SET maxmemory 1");
+
+        assertThat(eval("return redis.call('SET','b','1')"))
+                .startsWith("-OOM command not allowed when used memory > 'maxmemory'. script: ");
+        assertThat(eval("return redis.call('STRLEN','a')")).isEqualTo(":100000");
+        assertThat(eval("#!lua\nreturn 1")).startsWith("-OOM command not allowed when used memory > 'maxmemory'.");
+        assertThat(eval("#!lua flags=allow-oom\nreturn redis.call('SET','b','1')"))
+                .isEqualTo("+OK");
+        assertThat(eval("redis.call('DEL','a') return redis.call('SET','b','1')"))
+                .isEqualTo("+OK");
+    }
+
+    @Test
+    void the_set_holds_scripts_back_as_it_does_writes_and_reads() {
+        node.surroundings.verdict = new WriteVerdict.Refuse("NOQUORUM nobody there");
+        assertThat(eval("return 1")).isEqualTo("-NOQUORUM nobody there");
+
+        node.surroundings.verdict = new WriteVerdict.Park();
+        assertThat(eval("return 1")).isEmpty();
+
+        node.surroundings.verdict = new WriteVerdict.Execute();
+        node.turn();
+        assertThat(client.received()).isEqualTo(":1");
+
+        node.surroundings.isReplica = true;
+        node.surroundings.readsAreParked = true;
+        assertThat(eval("return redis.call('GET','a')")).isEmpty();
+    }
+
+    @Test
+    void a_script_writes_nothing_where_the_set_takes_no_writes() {
+        node.surroundings.isReplica = true;
+        client.send("CONFIG SET replica-read-only no");
+
+        node.surroundings.verdict = new WriteVerdict.Refuse("READONLY it is the set's");
+        assertThat(eval("return redis.call('SET','a','1')")).startsWith("-READONLY it is the set's");
+        node.surroundings.verdict = new WriteVerdict.Park();
+        assertThat(eval("return redis.call('SET','a','1')")).startsWith("-ERR Writes are briefly paused on this node");
+        assertThat(eval("return redis.call('GET','a')")).isEqualTo("nil");
+    }
+
+    @Test
+    void monitors_see_the_script_and_then_its_commands() {
+        other.send("MONITOR");
+
+        eval("redis.call('SET','a','1') redis.call('GET','a')");
+
+        assertThat(other.received().lines().map(line -> line.replaceFirst("^.*\\] ", "")))
+                .containsExactly(
+                        "\"EVAL\" \"redis.call('SET','a','1') redis.call('GET','a')\" \"0\"",
+                        "\"SET\" \"a\" \"1\"",
+                        "\"GET\" \"a\"");
+    }
+
+    @Test
+    void a_watched_key_that_a_script_changes_is_noticed() {
+        other.send("WATCH a");
+
+        eval("redis.call('SET','a','1')");
+
+        other.send("MULTI");
+        other.send("GET a");
+        assertThat(other.send("EXEC")).isEqualTo("nil[]");
+    }
+
+    @Test
+    void whoever_waits_for_a_key_is_served_behind_the_script() {
+        other.send("BLPOP l 0");
+
+        eval("redis.call('RPUSH','l','a') redis.call('RPUSH','l','b') redis.call('LPOP','l')");
+
+        assertThat(other.received()).isEqualTo("[\"l\", \"b\"]");
+    }
+
+    private String counts(String script) {
+        client.send("CONFIG RESETSTAT");
+        eval(script);
+        return node.engine
+                .info(List.of("commandstats", "errorstats"))
+                .lines()
+                .filter(line -> line.matches("cmdstat_(eval|blpop|incr):.*|errorstat_.*"))
+                .map(line -> line.replaceFirst("usec=.*,rejected", "rejected"))
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void an_error_counts_once_wherever_it_ends_up() {
+        client.send("SET text x");
+        String once = " errorstat_ERR:count=1";
+        String evalFailed = "cmdstat_eval:calls=1,rejected_calls=0,failed_calls=1";
+        String evalRan = "cmdstat_eval:calls=1,rejected_calls=0,failed_calls=0";
+        String refused = "cmdstat_blpop:calls=0,rejected_calls=1,failed_calls=0 ";
+        String incrFailed = " cmdstat_incr:calls=1,rejected_calls=0,failed_calls=1";
+
+        assertThat(counts("return redis.call('BLPOP','x',0)")).isEqualTo(refused + evalFailed + once);
+        assertThat(counts("return redis.pcall('BLPOP','x',0)")).isEqualTo(refused + evalFailed + once);
+        assertThat(counts("redis.pcall('BLPOP','x',0) return 1")).isEqualTo(refused + evalRan + once);
+        assertThat(counts("return redis.call('INCR','text')")).isEqualTo(evalFailed + incrFailed + once);
+        assertThat(counts("redis.pcall('INCR','text') return 1")).isEqualTo(evalRan + incrFailed + once);
+        assertThat(counts("return redis.error_reply('MINE is this')"))
+                .isEqualTo(evalFailed + " errorstat_MINE:count=1");
+    }
+
+    @Test
+    void a_long_first_word_of_an_error_is_not_kept_as_its_kind() {
+        assertThat(counts("return {err = string.rep('X', 31) .. ' is this'}")).endsWith(" errorstat_ERR:count=1");
+    }
+
+    @Test
+    void scripts_may_look_inside_the_server_only_where_that_is_wanted() {
+        client.send("CONFIG SET busy-reply-threshold 0");
+        assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')"))
+                .startsWith("-ERR This Redis command is not allowed from script script: ");
+
+        client.send("DEBUG SET-DISABLE-DENY-SCRIPTS 1");
+
+        assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')")).isEqualTo(":12345");
+        assertThat(eval("return redis.call('CLIENT','LIST')")).contains("cmd=eval");
+        assertThat(eval("return redis.call('BLPOP','x',0)")).startsWith("-ERR This Redis command is not allowed");
+    }
+
+    @Test
+    void a_script_reads_streams_without_waiting() {
+        assertThat(eval("return redis.pcall('XREAD','STREAMS','s','$')")).isEqualTo("nil");
+        assertThat(eval("return redis.pcall('xread','BLOCK',0,'STREAMS','s','$')"))
+                .isEqualTo("-ERR xread command is not allowed with BLOCK option from scripts");
+    }
+
+    /// The order of set members must be deterministic, so that a script has the same result on each replica.
+    @Test
+    void members_of_a_set_come_in_an_order() {
+        assertThat(client.send("SADD set b a c aa z")).isEqualTo(":5");
+
+        assertThat(eval("return redis.call('SORT','set','BY','_')")).isEqualTo("[\"a\", \"aa\", \"b\", \"c\", \"z\"]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "local s=string.rep('x',10000) for i=1,200 do redis.call('SET','k',s) end",
+                "for i=1,20000 do redis.call('SET','k',i) end"
+            })
+    void a_script_that_changes_more_than_the_heap_can_gather_is_refused_the_rest(String script) {
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
+        node.history();
+
+        assertThat(eval(script)).startsWith("-OOM the changes of this script or transaction are too large");
+
+        assertThat(node.history()).contains("MULTI").endsWith("EXEC").hasSizeLessThan(10_000);
+        assertThat(client.send("SET k v")).isEqualTo("+OK");
+    }
+
+    @Test
+    void a_transaction_of_scripts_has_no_more_room_than_one() {
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
+        client.send("MULTI");
+        client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");
+        client.send("EVAL", "return redis.call('SET','k','v')", "0");
+        String answer = client.send("EXEC");
+        node.turn();
+
+        assertThat(answer + client.received()).contains("-OOM the changes of this script or transaction are too large");
+    }
+
+    @Test
+    void nothing_is_evicted_for_those_who_are_served_in_the_middle_of_a_script() {
+        client.send("CONFIG SET maxmemory-policy volatile-lru");
+        client.send("CONFIG SET maxmemory " + (node.core.memoryLimits().use().usedBytes() + 100_000));
+        meanwhile("PING");
+
+        String answer = eval("redis.call('SET','k','v','EX',100) redis.call('SETRANGE','big',1000000,'x')"
+                + " for i=1,1000000 do end return redis.call('EXISTS','k')");
+
+        assertThat(meanwhile).containsExactly(BUSY);
+        assertThat(answer).isEqualTo(":1");
+    }
+
+    @Test
+    void time_goes_on_in_a_script() {
+        node.clock.nanosALook(1_000_000);
+        node.engine.onScriptYield(() -> node.clock.advanceMillis(1000));
+
+        assertThat(eval("local t=redis.call('TIME')[1] for i=1,1000000 do end return redis.call('TIME')[1] ~= t"))
+                .isEqualTo(":1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"error('é')", "error({err='E é'})", "return 1 'é'", "loadstring('error()','é')()"})
+    void an_error_reaches_the_client_in_the_bytes_of_the_script(String source) {
+        assertThat(eval(source)).startsWith("-").contains("\u00c3\u00a9"); // é in UTF-8
+    }
+}

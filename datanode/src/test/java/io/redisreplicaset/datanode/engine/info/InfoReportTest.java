@@ -1,0 +1,244 @@
+package io.redisreplicaset.datanode.engine.info;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.memory.Memory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class InfoReportTest {
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+
+    private String info(String... sections) {
+        return node.engine.info(List.of(sections));
+    }
+
+    private List<String> lines(String section) {
+        return info(section).lines().toList();
+    }
+
+    @Test
+    void has_sections_in_the_order_of_redis() {
+        assertThat(info().lines().filter(line -> line.startsWith("#")))
+                .containsExactly(
+                        "# Server",
+                        "# Clients",
+                        "# Memory",
+                        "# Persistence",
+                        "# Stats",
+                        "# Replication",
+                        "# CPU",
+                        "# Modules",
+                        "# Errorstats",
+                        "# Cluster",
+                        "# Keyspace");
+    }
+
+    @Test
+    void has_more_of_them_where_all_are_wanted() {
+        assertThat(info("all")).contains("# Commandstats");
+        assertThat(withoutUse(info("everything"))).isEqualTo(withoutUse(info("all")));
+        assertThat(withoutUse(info("default"))).isEqualTo(withoutUse(info()));
+    }
+
+    /// Strips the memory and CPU usage from INFO output, because they differ on every call.
+    private static String withoutUse(String report) {
+        return report.replaceAll("(?m)^((?:used_(?:memory|cpu)|rss_overhead|mem_fragmentation)\\w*):.*$", "$1");
+    }
+
+    @Test
+    void has_the_sections_that_were_asked_for_and_separates_them_by_a_line() {
+        assertThat(info("keyspace", "nonsense")).isEqualTo("# Keyspace\r\n");
+        assertThat(info("keyspace", "clients")).startsWith("# Keyspace\r\n\r\n# Clients\r\n");
+        assertThat(info("nonsense")).isEmpty();
+    }
+
+    @Test
+    void is_asked_for_by_a_command() {
+        assertThat(client.send("INFO KEYSPACE")).isEqualTo("\"# Keyspace\\r\\n\"");
+        client.send("HELLO 3");
+        assertThat(client.send("INFO keyspace")).isEqualTo("=\"txt:# Keyspace\\r\\n\"");
+    }
+
+    @Test
+    void counts_keys_and_tells_how_long_they_live() {
+        client.send("SET a 1");
+        client.send("SET b 1 PX 5000");
+        client.send("SELECT 3");
+        client.send("SET c 1");
+
+        assertThat(lines("keyspace"))
+                .containsExactly("# Keyspace", "db0:keys=2,expires=1,avg_ttl=5000", "db3:keys=1,expires=0,avg_ttl=0");
+    }
+
+    @Test
+    void tells_of_the_server() {
+        node.clock.advanceMillis(90_000_000);
+
+        assertThat(lines("server"))
+                .contains(
+                        "redis_version:7.0.15",
+                        "redis_mode:standalone",
+                        "run_id:" + node.core.diagnostics().identity().runId(),
+                        "tcp_port:6379",
+                        "uptime_in_seconds:90000",
+                        "uptime_in_days:1",
+                        "hz:10",
+                        "process_id:" + ProcessHandle.current().pid());
+    }
+
+    @Test
+    void counts_clients_without_replicas_and_those_who_wait() {
+        client.send("SET a 1");
+        client.send("WAIT 1 0");
+        node.client();
+        node.client().client().kind(io.redisreplicaset.datanode.command.client.Client.Kind.REPLICA);
+
+        assertThat(lines("clients")).contains("connected_clients:2", "blocked_clients:1", "maxclients:10000");
+    }
+
+    @Test
+    void counts_what_commands_did() {
+        client.send("CONFIG RESETSTAT");
+        client.send("GET a");
+        client.send("GET a");
+        client.send("GET");
+        client.send("CLIENT ID");
+
+        assertThat(lines("commandstats"))
+                .contains(
+                        "cmdstat_get:calls=2,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0",
+                        "cmdstat_client|id:calls=1,usec=0,usec_per_call=0.00,rejected_calls=0,failed_calls=0")
+                .noneMatch(line -> line.startsWith("cmdstat_set:"));
+    }
+
+    @Test
+    void counts_what_went_in_and_out() {
+        client.send("GET a");
+        client.send("SUBSCRIBE c");
+        client.send("PSUBSCRIBE d*");
+
+        assertThat(lines("stats"))
+                .contains(
+                        "total_connections_received:1",
+                        "total_commands_processed:3",
+                        "keyspace_misses:1",
+                        "keyspace_hits:0",
+                        "pubsub_channels:1",
+                        "pubsub_patterns:1",
+                        "expired_keys:0",
+                        "held_replies:0");
+    }
+
+    @Test
+    void tells_how_long_commands_took_for_the_percentiles_that_are_wanted() {
+        client.send("GET a");
+        assertThat(lines("latencystats")).contains("latency_percentiles_usec_get:p50=0.001,p99=0.001,p99.9=0.001");
+
+        assertThat(client.send("CONFIG SET latency-tracking-info-percentiles 0.0"))
+                .isEqualTo("+OK");
+        assertThat(lines("latencystats")).contains("latency_percentiles_usec_get:p0=0.001");
+
+        client.send("CONFIG SET latency-tracking no");
+        client.send("CONFIG RESETSTAT");
+        client.send("GET a");
+        assertThat(lines("latencystats")).containsExactly("# Latencystats");
+    }
+
+    @Test
+    void tells_of_each_part_of_the_process_how_much_memory_it_may_have() {
+        long megabyte = 1L << 20;
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(50 * megabyte, 40 * megabyte));
+        node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(256 * megabyte));
+
+        assertThat(lines("memory"))
+                .contains(
+                        "total_system_memory:" + 256 * megabyte,
+                        "mem_limit_heap:" + 50 * megabyte,
+                        "mem_limit_buffers:" + 40 * megabyte,
+                        "mem_limit_jvm:" + 84 * megabyte,
+                        "mem_limit_data:" + 96 * megabyte,
+                        "mem_limit_load:" + 140 * megabyte);
+    }
+
+    @Test
+    void counts_what_is_freed_behind_the_command_that_removed_it() {
+        for (int i = 0; i < 1000; i++) {
+            client.send("RPUSH list " + "x".repeat(1000));
+        }
+        client.send("SET a 1");
+        client.send("DEL list a");
+        assertThat(lines("memory")).contains("lazyfree_pending_objects:1", "lazyfreed_objects:0");
+
+        for (int i = 0; i < 100; i++) {
+            node.turn();
+        }
+        assertThat(lines("memory")).contains("lazyfree_pending_objects:0", "lazyfreed_objects:1");
+
+        client.send("CONFIG RESETSTAT");
+        assertThat(lines("memory")).contains("lazyfreed_objects:0");
+    }
+
+    @Test
+    void tells_the_budget_that_the_running_snapshot_began_with_and_what_it_holds() {
+        Memory memory = node.core.dataset().keyspace().memory();
+        int piece = memory.allocate(1 << 20);
+        memory.beginSnapshot(5_000_000);
+        memory.free(piece);
+        assertThat(lines("memory")).contains("mem_snapshot_budget:5000000", "mem_held_by_snapshot:" + (1 << 20));
+
+        memory.endSnapshot();
+        long next = node.core.memoryLimits().use().snapshotBudget();
+        assertThat(lines("memory")).contains("mem_snapshot_budget:" + next, "mem_held_by_snapshot:0");
+    }
+
+    @Test
+    void tells_how_long_more_memory_was_used_than_may_be() {
+        client.send("CONFIG SET maxmemory 1");
+        client.send("PING");
+        node.clock.advanceMillis(50);
+        assertThat(lines("stats")).contains("total_eviction_exceeded_time:50", "current_eviction_exceeded_time:50");
+
+        client.send("CONFIG SET maxmemory 0");
+        client.send("PING");
+        node.clock.advanceMillis(50);
+        assertThat(lines("stats")).contains("total_eviction_exceeded_time:50", "current_eviction_exceeded_time:0");
+    }
+
+    @Test
+    void guesses_how_many_keys_are_expired_and_still_there() {
+        client.send("SET stays 1 PX 100000");
+        client.send("SET goes 1 PX 1");
+        assertThat(lines("stats")).contains("expired_stale_perc:0.00", "expired_time_cap_reached_count:0");
+
+        node.pass(200);
+
+        assertThat(lines("stats")).contains("expired_keys:1").noneMatch(line -> line.equals("expired_stale_perc:0.00"));
+    }
+
+    @Test
+    void an_error_of_a_script_forges_no_lines() {
+        client.send("EVAL_RO", "return {err='x\\r\\nrole:slave\\r\\ny z'}", "0");
+        node.turn();
+        client.send("EVAL_RO", "return {err='a:b#c\\133 z'}", "0");
+        node.turn();
+
+        assertThat(lines("errorstats"))
+                .containsExactly("# Errorstats", "errorstat_a_b_c_:count=1", "errorstat_x:count=1");
+    }
+
+    @Test
+    void a_value_forges_no_lines() {
+        StringBuilder text = new StringBuilder();
+
+        new InfoLines(text).add("master_host", "a\r\nrole:master");
+
+        assertThat(text).hasToString("master_host:a  role:master\r\n");
+    }
+}

@@ -1,0 +1,106 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Tests `maxmemory-clients`: which clients are evicted, and which memory counts.
+final class ClientEvictionTest {
+    private static final int MB = 1024 * 1024;
+
+    private final EngineUnderTest node = new EngineUnderTest("maxmemory-clients 4mb");
+    private final ClientUnderTest other = node.client();
+
+    private ClientUnderTest withInput(int bytes) {
+        ClientUnderTest client = node.client();
+        client.connection.inputBytes = bytes;
+        node.engine.recount(client.client());
+        return client;
+    }
+
+    @Test
+    void those_with_the_most_go_until_the_rest_is_within_the_limit() {
+        List<ClientUnderTest> clients =
+                Stream.of(MB, 2 * MB, 3 * MB, MB / 2).map(this::withInput).toList();
+
+        node.turn();
+
+        assertThat(clients).extracting(ClientUnderTest::isGone).containsExactly(false, false, true, false);
+        assertThat(other.send("INFO stats")).contains("evicted_clients:1");
+        assertThat(node.logged).anyMatch(line -> line.startsWith("Evicting client: id="));
+        assertThat(node.core.clientState().clients().size()).isEqualTo(4);
+    }
+
+    @Test
+    void replies_that_nobody_reads_count_and_so_do_queued_commands_and_names() {
+        ClientUnderTest reader = node.client();
+        reader.connection.pendingBytes = 5 * MB;
+        node.engine.recount(reader.client());
+        node.turn();
+        assertThat(reader.isGone()).isTrue();
+
+        ClientUnderTest writer = node.client();
+        writer.send("MULTI");
+        writer.send("SET a " + "x".repeat(5 * MB));
+        node.turn();
+        assertThat(writer.isGone()).isTrue();
+
+        ClientUnderTest listener = node.client();
+        for (int i = 0; i < 20_000; i++) {
+            listener.send("SUBSCRIBE " + i);
+        }
+        node.turn();
+        assertThat(listener.isGone()).isTrue();
+    }
+
+    @Test
+    void who_asked_for_it_is_spared() {
+        ClientUnderTest spared = withInput(5 * MB);
+        spared.send("CLIENT NO-EVICT ON");
+        node.turn();
+        assertThat(spared.isGone()).isFalse();
+
+        spared.send("CLIENT NO-EVICT OFF");
+        node.turn();
+        assertThat(spared.isGone()).isTrue();
+    }
+
+    @Test
+    void a_smaller_limit_is_in_force_at_once_and_none_lets_everybody_be() {
+        ClientUnderTest client = withInput(3 * MB);
+        node.turn();
+        other.send("CONFIG SET maxmemory-clients 0");
+        client.connection.inputBytes = 50 * MB;
+        node.engine.recount(client.client());
+        node.turn();
+        assertThat(client.isGone()).isFalse();
+
+        other.send("CONFIG SET maxmemory 10mb maxmemory-clients 10%");
+        node.turn();
+
+        assertThat(client.isGone()).isTrue();
+    }
+
+    @Test
+    void however_small_the_limit_somebody_can_still_raise_it() {
+        other.send("CONFIG SET maxmemory-clients 1");
+        ClientUnderTest client = withInput(100_000);
+        node.turn();
+
+        assertThat(client.isGone()).isFalse();
+    }
+
+    @Test
+    void what_clients_take_is_a_part_of_the_memory_that_is_used() {
+        long before = node.core.memoryLimits().use().usedBytes();
+        ClientUnderTest client = withInput(MB);
+
+        assertThat(node.core.memoryLimits().use().usedBytes()).isEqualTo(before + MB);
+        client.disconnect();
+        assertThat(node.core.memoryLimits().use().usedBytes()).isEqualTo(before);
+    }
+}

@@ -1,0 +1,152 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.port.ProcessMemory;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.memory.Memory;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MemoryPressureTest {
+    private static final int MIB = 1 << 20;
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final Memory memory = node.core.dataset().keyspace().memory();
+    private final ClientUnderTest writer = node.client();
+    private final ClientUnderTest large = node.client();
+    private final ClientUnderTest small = node.client();
+    private long liveBytes;
+    private long garbageBytes;
+    private long replicaBytes;
+    private int forcedCollections;
+
+    @BeforeEach
+    void budgetOf100Mib() {
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(100L * MIB));
+        node.core.memoryLimits().use().process(new ProcessMemory() {
+            @Override
+            public long usedBytes() {
+                return liveBytes
+                        + garbageBytes
+                        + replicaBytes
+                        + large.connection.pendingBytes
+                        + small.connection.pendingBytes
+                        + (large.isGone() ? 0 : large.connection.inputBytes);
+            }
+
+            @Override
+            public void shrink(boolean isForced) {
+                garbageBytes = 0;
+                forcedCollections += isForced ? 1 : 0;
+            }
+        });
+        node.core.memoryLimits().pressure().dropsReplicasBy(() -> {
+            boolean hadOne = replicaBytes > 0;
+            replicaBytes = 0;
+            return hadOne;
+        });
+    }
+
+    private void holdInSnapshot(int bytes) {
+        int piece = memory.allocate(bytes);
+        memory.beginSnapshot(50L * MIB);
+        memory.free(piece);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"55, 0", "65, 1", "75, 2", "85, 3", "95, 4"})
+    void memory_is_recovered_in_the_documented_order_and_no_further_than_needed(long liveMib, int steps) {
+        garbageBytes = 10 * MIB;
+        large.connection.pendingBytes = 10 * MIB;
+        holdInSnapshot(10 * MIB);
+        replicaBytes = 10 * MIB;
+        small.connection.pendingBytes = MIB;
+        liveBytes = liveMib * MIB;
+
+        node.pass(1);
+
+        assertThat(garbageBytes).isZero();
+        assertThat(List.of(large.isGone(), !memory.hasSnapshot(), replicaBytes == 0, small.isGone()))
+                .containsExactly(steps >= 1, steps >= 2, steps >= 3, steps >= 4);
+        assertThat(writer.isGone()).isFalse();
+    }
+
+    @Test
+    void the_replication_stream_outranks_clients_and_another_client_does_not() {
+        liveBytes = 60 * MIB;
+        large.connection.inputBytes = 24 * MIB;
+
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNull();
+        assertThat(large.isGone()).isFalse();
+
+        assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB)).isNotNull();
+        assertThat(large.isGone()).isTrue();
+    }
+
+    @Test
+    void a_stuck_reader_gives_way_to_a_large_write() {
+        liveBytes = 60 * MIB;
+        large.connection.pendingBytes = 24 * MIB;
+
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNotNull();
+        assertThat(large.isGone()).isTrue();
+    }
+
+    @Test
+    void a_pipeline_of_refused_replies_forces_one_garbage_collection() {
+        liveBytes = 94 * MIB;
+        node.core.memoryLimits().use().measure();
+        for (int i = 0; i < 100; i++) {
+            assertThat(node.core.memoryLimits().pressure().reserve(2 * MIB)).isFalse();
+        }
+
+        assertThat(forcedCollections).isOne();
+    }
+
+    @Test
+    void a_large_request_ends_a_snapshot_but_not_its_retry() {
+        liveBytes = 60 * MIB;
+        holdInSnapshot(24 * MIB);
+        node.core.memoryLimits().use().measure();
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
+        assertThat(memory.hasSnapshot()).isFalse();
+
+        holdInSnapshot(24 * MIB);
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
+        assertThat(memory.hasSnapshot()).isTrue();
+    }
+
+    @Test
+    void writes_are_refused_below_maxmemory_while_the_rest_of_the_process_needs_the_memory() {
+        writer.send("SETRANGE key 30000000 x");
+        liveBytes = 69 * MIB;
+        node.pass(100);
+
+        assertThat(writer.send("SET a 1")).startsWith("-OOM");
+        assertThat(node.core.memoryLimits().use().isFull()).isTrue();
+
+        liveBytes = 0;
+        node.pass(100);
+
+        assertThat(writer.send("SET a 1")).isEqualTo("+OK");
+        assertThat(node.core.memoryLimits().use().isFull()).isFalse();
+    }
+
+    @Test
+    void writes_wait_for_a_snapshot_that_is_behind_while_reads_go_on() {
+        holdInSnapshot(10 * MIB);
+        node.core.memoryLimits().writeThrottle().allowCopyOnWrite(MIB, false);
+
+        assertThat(writer.send("SET a 1")).isEmpty();
+        assertThat(small.send("EXISTS a")).isEqualTo(":0");
+
+        memory.endSnapshot();
+        node.turn();
+        assertThat(writer.received()).isEqualTo("+OK");
+    }
+}

@@ -1,0 +1,106 @@
+package io.redisreplicaset.datanode.engine.limits;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.client.Connection;
+import org.junit.jupiter.api.Test;
+
+final class OutputBufferBudgetTest {
+    private static final int MB = 1 << 20;
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+    private final ClientUnderTest other = node.client();
+
+    /// These limits give clients an output buffer budget of 12 MiB.
+    OutputBufferBudgetTest() {
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(48 * MB, 32 * MB));
+    }
+
+    @Test
+    void a_request_waits_until_its_client_has_read_the_replies_before() {
+        client.connection.pendingBytes = 2 * MB;
+
+        assertThat(client.send("INCR n")).isEmpty();
+        node.turn();
+        assertThat(other.send("INCR n")).isEqualTo(":1");
+        assertThat(node.engine.maySleepNanos()).isPositive();
+
+        client.connection.pendingBytes = 0;
+        assertThat(node.engine.maySleepNanos()).isZero();
+        node.turn();
+        assertThat(client.received()).isEqualTo(":2");
+    }
+
+    @Test
+    void a_client_that_writes_its_whole_pipeline_before_it_reads_is_not_waited_for() {
+        client.connection.pendingBytes = 2 * MB;
+        assertThat(client.send("INCR n")).isEmpty();
+
+        client.connection.inputBytes = Connection.MAX_BYTES_AHEAD + 1;
+        node.turn();
+
+        assertThat(client.received()).isEqualTo(":1");
+    }
+
+    @Test
+    void a_subscriber_that_has_fallen_behind_can_unsubscribe() {
+        client.send("SUBSCRIBE news");
+        client.connection.pendingBytes = 2 * MB;
+
+        client.send("UNSUBSCRIBE news");
+        node.turn();
+
+        assertThat(other.send("PUBLISH news more")).isEqualTo(":0");
+    }
+
+    @Test
+    void requests_for_data_wait_while_too_much_waits_for_a_quorum() {
+        node.core.writePath().replyGate().on(true);
+        client.send("SET", "large", "x".repeat(4 * MB));
+        client.send("GET large");
+
+        assertThat(other.send("PING")).isEqualTo("+PONG");
+        other.send("INCR n");
+        node.turn();
+        assertThat(node.stored(0)).isEqualTo(1);
+
+        node.core.writePath().replyGate()
+                .committed(node.core.writePath().stream().offset(), node.core.writePath().stream().offset());
+        node.turn();
+        assertThat(node.stored(0)).isEqualTo(2);
+    }
+
+    @Test
+    void the_client_that_takes_the_most_makes_room_for_a_reply() {
+        node.engine.outputRoom().reserveOutput(other.client(), 10 * MB);
+        other.connection.pendingBytes = 10 * MB;
+
+        node.engine.outputRoom().reserveOutput(client.client(), 3 * MB);
+
+        assertThat(other.isGone()).isTrue();
+        assertThat(client.isGone()).isFalse();
+    }
+
+    @Test
+    void replies_that_have_left_take_no_room() {
+        node.engine.outputRoom().reserveOutput(other.client(), 10 * MB);
+        node.engine.outputRoom().reserveOutput(client.client(), 10 * MB);
+
+        assertThat(other.isGone()).isFalse();
+        assertThat(client.isGone()).isFalse();
+    }
+
+    @Test
+    void buffers_that_are_not_free_yet_are_no_room_for_a_large_reply() {
+        node.engine.outputRoom().reserveOutput(other.client(), 11 * MB);
+        other.connection.pendingBytes = 11 * MB;
+        other.connection.freesLater = true;
+
+        node.engine.outputRoom().reserveOutput(client.client(), 3 * MB);
+
+        assertThat(client.isGone()).isTrue();
+    }
+}

@@ -1,0 +1,54 @@
+package io.redisreplicaset.datanode.engine.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/// Tests when a script's allocation triggers a garbage collection, which pauses all clients.
+final class ScriptHeapTest {
+    private static final long SECOND = 1_000_000_000;
+
+    private long free = 1200;
+    private long garbage;
+    private long nanos;
+    private int collections;
+    private final ScriptHeap heap = new ScriptHeap(1200, () -> free, this::collect, () -> nanos);
+
+    private void collect() {
+        collections++;
+        free += garbage;
+        garbage = 0;
+    }
+
+    @Test
+    void what_can_never_fit_is_refused_at_once() {
+        free = 500;
+
+        assertThat(heap.grant(301)).isZero();
+        assertThat(collections).isZero();
+    }
+
+    @Test
+    void what_is_refused_again_and_again_is_looked_for_once_a_second() {
+        free = 800;
+        for (int i = 0; i < 100; i++) {
+            assertThat(heap.grant(250)).isLessThan(250);
+        }
+        assertThat(collections).isEqualTo(1);
+
+        nanos += SECOND;
+        heap.grant(250);
+        assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void garbage_that_was_made_since_is_collected_at_once() {
+        free = 800;
+        heap.grant(250);
+        free = 100;
+        garbage = 700;
+
+        assertThat(heap.grant(100)).isEqualTo(200);
+        assertThat(collections).isEqualTo(2);
+    }
+}

@@ -1,0 +1,370 @@
+package io.redisreplicaset.datanode.engine.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SavePoint;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.FakeConnection;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.replication.CommitNotice;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession.Phase;
+import io.redisreplicaset.datanode.value.HashValue;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ReplicaSnapshotsTest {
+    private static final int MARK_BYTES = 40;
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final SnapshotFixture node = new SnapshotFixture();
+    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+    private final Map<Object, FakeOutput> outputs = new HashMap<>();
+    private final ReplicaRegistry roster =
+            new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
+    private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
+    private ReplicaSnapshots snapshots =
+            new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
+    private int lastId;
+
+    @BeforeEach
+    void a_master_with_data() {
+        disk = new SnapshotsOnDisk(node, directory);
+        snapshots = new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
+        node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
+        lineage.keep();
+        for (int i = 0; i < 1000; i++) {
+            node.set(i % 2, "key" + i, "value" + i);
+        }
+    }
+
+    private ReplicaPeer replica(boolean takesEndMark) {
+        ReplicaPeer peer = roster.peer(new Client(++lastId, new FakeConnection("10.0.0.2:" + lastId), 0));
+        peer.supportsEof = takesEndMark;
+        roster.attach(peer);
+        peer.awaitsSnapshot(false, node.clock.nanos());
+        return peer;
+    }
+
+    private static Phase phase(ReplicaPeer replica) {
+        return replica.attachedSession().phase();
+    }
+
+    private byte[] taken(ReplicaPeer replica) {
+        return ((FakeOutput) replica.output()).take();
+    }
+
+    /// Runs event-loop iterations, and the work of the disk and snapshot threads.
+    private void turns(int count) {
+        for (int i = 0; i < count; i++) {
+            snapshots.serve(node.clock.nanos());
+            disk.turns(1);
+        }
+    }
+
+    private static String lineOf(byte[] sent) {
+        String text = new String(sent, StandardCharsets.ISO_8859_1);
+        return text.substring(0, text.indexOf("\r\n"));
+    }
+
+    private static String digest(byte[] snapshot) {
+        SnapshotFixture other = new SnapshotFixture();
+        other.load(snapshot, false);
+        return other.digest();
+    }
+
+    /// Returns the digest of the data that a replica would load from these full sync bytes.
+    private static String digestOf(byte[] sent) {
+        String line = lineOf(sent);
+        byte[] rest = Arrays.copyOfRange(sent, line.length() + 2, sent.length);
+        if (!line.startsWith("$EOF:")) {
+            assertThat(line).isEqualTo("$" + rest.length);
+            return digest(rest);
+        }
+        byte[] mark = Arrays.copyOfRange(rest, rest.length - MARK_BYTES, rest.length);
+        assertThat(mark).asString().isEqualTo(line.substring("$EOF:".length()));
+        return digest(Arrays.copyOf(rest, rest.length - MARK_BYTES));
+    }
+
+    @Test
+    void all_who_wait_are_sent_one_snapshot_each_in_the_way_it_can_take() {
+        ReplicaPeer modern = replica(true);
+        ReplicaPeer old = replica(false);
+        String wanted = node.digest();
+        turns(1);
+        node.set(0, "key1", "changed");
+        turns(5);
+        assertThat(digestOf(taken(modern))).isEqualTo(wanted);
+        assertThat(digestOf(taken(old))).isEqualTo(wanted);
+        assertThat(phase(modern)).isEqualTo(Phase.AWAITING_ACK);
+        assertThat(phase(old)).isEqualTo(Phase.ONLINE);
+        assertThat(snapshots.isIdle()).isTrue();
+    }
+
+    @Test
+    void a_replica_learns_its_place_when_the_snapshot_begins() {
+        ReplicaPeer replica = replica(true);
+        snapshots.serve(node.clock.nanos());
+        assertThat(((FakeConnection) replica.client().connection()).takeSent())
+                .asString()
+                .isEqualTo("+FULLRESYNC " + lineage.history().id() + " " + lineage.offset() + "\r\n");
+        assertThat(Objects.requireNonNull(replica.cursor()).nextOffset()).isEqualTo(lineage.offset() + 1);
+    }
+
+    @Test
+    void whoever_comes_later_gets_the_next_one_as_soon_as_the_first_is_written() {
+        turns(0);
+        ReplicaPeer first = replica(true);
+        snapshots.serve(node.clock.nanos());
+        ReplicaPeer second = replica(true);
+        node.set(0, "key1", "changed");
+        snapshots.serve(node.clock.nanos());
+        assertThat(second.transfer()).isNull();
+        turns(8);
+        assertThat(digestOf(taken(second))).isEqualTo(node.digest());
+        assertThat(phase(first)).isEqualTo(Phase.AWAITING_ACK);
+    }
+
+    @Test
+    void a_save_serves_replicas_that_still_wait_for_others_to_come() throws IOException {
+        node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 3600L);
+        ReplicaPeer replica = replica(true);
+        turns(2);
+        assertThat(replica.transfer()).isNull();
+        disk.snapshots.saveInBackground(false, false);
+        turns(5);
+        assertThat(digestOf(taken(replica))).isEqualTo(node.digest());
+        assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_slow_replica_holds_neither_the_memory_nor_the_others() {
+        ReplicaPeer slow = replica(true);
+        ((FakeOutput) slow.output()).isFull = true;
+        turns(3);
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(disk.walks.isIdle()).isTrue();
+        String wanted = node.digest();
+        node.set(0, "key1", "changed");
+        ReplicaPeer next = replica(true);
+        turns(5);
+        assertThat(digestOf(taken(next))).isEqualTo(node.digest());
+        ((FakeOutput) slow.output()).isFull = false;
+        turns(3);
+        assertThat(digestOf(taken(slow))).isEqualTo(wanted);
+    }
+
+    @Test
+    void a_snapshot_that_nobody_waits_for_any_more_ends() throws IOException {
+        ReplicaPeer replica = replica(true);
+        snapshots.serve(node.clock.nanos());
+        node.walks.runSome(0);
+        roster.drop(replica);
+        assertThat(disk.walks.isIdle()).isTrue();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
+        turns(1);
+        assertThat(disk.temporaries()).isEmpty();
+        assertThat(node.logged).contains("Diskless rdb transfer, last replica dropped, killing fork child.");
+    }
+
+    @Test
+    void a_snapshot_that_ran_out_of_memory_lets_its_replicas_go() {
+        ReplicaPeer replica = replica(true);
+        snapshots.serve(node.clock.nanos());
+        node.core.dataset().keyspace().memory().prepare(1L << 40);
+        turns(2);
+        assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
+        assertThat(node.logged.toString()).contains("Full sync aborted: writes outpaced the snapshot");
+        // The replica reconnects, and its full sync waits for the retry delay.
+        ReplicaPeer again = replica(true);
+        turns(2);
+        assertThat(again.transfer()).isNull();
+        node.clock.advanceMillis(5000);
+        turns(5);
+        assertThat(digestOf(taken(again))).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_full_disk_keeps_nobody_from_a_full_sync() throws IOException {
+        Files.createSymbolicLink(directory.resolve("temp-4711-1.rdb"), Path.of("/dev/full"));
+        ReplicaPeer replica = replica(true);
+        turns(5);
+        assertThat(digestOf(taken(replica))).isEqualTo(node.digest());
+    }
+
+    private void expiringField() {
+        HashValue hash = HashValue.create(node.core.dataset().keyspace().values());
+        byte[] field = {'f'};
+        hash.put(field, field);
+        hash.expire(field, 0, 1, 4102444800000L);
+        node.core.dataset().keyspace().database(0).put(field, 0, 1, hash, StoredKey.NO_EXPIRY);
+        node.core.dataset().keyspace().endCommand();
+    }
+
+    @Test
+    void a_replica_that_may_not_know_of_fields_that_expire_is_let_go_when_there_are_some() {
+        ReplicaPeer ours = replica(false);
+        ours.supportsFieldTtls = true;
+        ReplicaPeer other = replica(false);
+        turns(5);
+
+        expiringField();
+        roster.pump(CommitNotice.UNTRACKED);
+
+        assertThat(roster.attached()).containsExactly(ours);
+        assertThat(((FakeConnection) other.client().connection()).isClosed).isTrue();
+        assertThat(node.logged.toString()).contains("the data now has hash field TTLs");
+        turns(5);
+        assertThat(digestOf(taken(ours))).isNotEqualTo("0".repeat(40));
+    }
+
+    @Test
+    void whoever_wants_no_keys_gets_none_at_once() {
+        ReplicaPeer replica = replica(true);
+        replica.wantsNoKeys = true;
+        snapshots.serve(node.clock.nanos());
+        assertThat(digestOf(taken(replica))).isEqualTo("0".repeat(40));
+        assertThat(disk.walks.isIdle()).isTrue();
+    }
+
+    @Test
+    void whoever_wants_functions_without_keys_gets_them() {
+        byte[] source = "#!lua name=a\nredis.register_function('f', redis.log)".getBytes(StandardCharsets.US_ASCII);
+        node.core.dataset().functions().load(source, false, false);
+        for (boolean wantsFunctions : new boolean[] {false, true}) {
+            ReplicaPeer replica = replica(true);
+            replica.wantsNoKeys = true;
+            replica.wantsFunctions = wantsFunctions;
+            snapshots.serve(node.clock.nanos());
+            assertThat(new String(taken(replica), StandardCharsets.ISO_8859_1).contains("name=a"))
+                    .isEqualTo(wantsFunctions);
+        }
+    }
+
+    @Test
+    void whoever_wants_only_the_snapshot_is_let_go_behind_it() {
+        ReplicaPeer replica = replica(false);
+        replica.wantsSnapshotOnly = true;
+        turns(5);
+        assertThat(((FakeConnection) replica.client().connection()).closesAfterFlush)
+                .isTrue();
+        assertThat(roster.attached()).isEqualTo(List.of());
+    }
+
+    @Test
+    void a_replica_that_takes_nothing_is_let_go_before_the_writes_of_one_turn_fill_the_buffers() {
+        int bufferBytes = 8 << 20;
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(bufferBytes, bufferBytes));
+        node.settings.set(Directives.REPL_BACKLOG_BYTES, 1L << 20);
+        node.core.writePath().stream().capacity(1 << 20);
+        replica(true);
+        turns(1);
+
+        byte[] write = new byte[bufferBytes / 16];
+        for (int i = 0; i < 32; i++) {
+            node.core.writePath().stream().append(write, 0, write.length);
+            assertThat(node.core.writePath().stream().allocatedBytes()).isLessThan(bufferBytes * 3L / 4);
+        }
+
+        assertThat(roster.attached()).isEmpty();
+    }
+
+    @Test
+    void whoever_comes_while_a_file_is_written_shares_it_and_the_stream_behind_it() {
+        node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
+        ReplicaPeer first = replica(true);
+        snapshots.serve(node.clock.nanos());
+        String wanted = node.digest();
+        node.set(0, "key1", "changed");
+        node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
+
+        ReplicaPeer late = replica(true);
+        turns(8);
+
+        assertThat(digestOf(taken(first))).isEqualTo(wanted);
+        assertThat(digestOf(taken(late))).isEqualTo(wanted);
+        roster.pump(CommitNotice.UNTRACKED);
+        assertThat(taken(late)).asString().isEqualTo("x");
+    }
+
+    @Test
+    void a_sync_by_way_of_a_file_is_a_save_that_outlasts_its_replica() throws IOException {
+        node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
+        snapshots.savesBy(() -> disk.snapshots.saveInBackground(true, false));
+        ReplicaPeer replica = replica(true);
+        snapshots.serve(node.clock.nanos());
+
+        roster.drop(replica);
+        turns(5);
+
+        assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_flush_ends_the_snapshot_of_what_it_has_deleted() {
+        replica(true);
+        snapshots.serve(node.clock.nanos());
+
+        disk.snapshots.allRemoved();
+
+        assertThat(roster.attached()).isEmpty();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
+    }
+
+    @Test
+    void a_flush_is_saved_without_waiting_for_a_frozen_replica() throws IOException {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
+        ((FakeOutput) replica(true).output()).isFull = true;
+        snapshots.serve(node.clock.nanos());
+        node.core.dataset().keyspace().clear();
+
+        disk.snapshots.allRemoved();
+        assertThat(disk.walks.isIdle()).isTrue();
+        ((FakeOutput) replica(true).output()).isFull = true;
+        disk.snapshots.awaitFlushSave();
+
+        assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_transfer_is_over_when_the_slowest_replica_has_it_or_is_gone() {
+        replica(true);
+        ReplicaPeer slow = replica(true);
+        ((FakeOutput) slow.output()).isFull = true;
+        turns(5);
+        assertThat(snapshots.isSending()).isTrue();
+
+        roster.drop(slow);
+
+        assertThat(snapshots.isSending()).isFalse();
+        assertThat(node.logged).anyMatch(line -> line.endsWith("1 replicas still up."));
+    }
+
+    @Test
+    void repl_disable_tcp_nodelay_holds_for_the_replicas_that_come_after_it() {
+        FakeOutput before = (FakeOutput) replica(true).output();
+
+        node.settings.set(Directives.REPL_DISABLE_TCP_NODELAY, true);
+        FakeOutput after = (FakeOutput) replica(true).output();
+
+        assertThat(before.delaysSmallPackets).isFalse();
+        assertThat(after.delaysSmallPackets).isTrue();
+    }
+}

@@ -1,0 +1,58 @@
+package io.redisreplicaset.datanode.engine.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class BusyLimitsTest {
+    private static final BusyLimits LIMITS = new BusyLimits(30_000, 2000);
+
+    @ParameterizedTest
+    @CsvSource({
+        "29999, false, false, false, 0,",
+        "30000, false, false, false, 0, TIMEOUT",
+        "1000, false, true, false, 0, FENCED",
+        "9000, false, false, false, 4999,",
+        "9000, false, false, false, 5000, STALL",
+        "59999, true, true, false, 9000,",
+        "1000, true, true, true, 0, REPLACED",
+        "60000, true, false, false, 0, NO_SUCCESSOR"
+    })
+    void a_script_is_killed_by_its_age_its_writes_and_the_standing_of_the_member(
+            long ranMillis,
+            boolean hasWritten,
+            boolean isFenced,
+            boolean isReplaced,
+            long stalledMillis,
+            BusyLimits.@Nullable Kill expected) {
+        var standing = new BusyLimits.MemberState(isFenced, isReplaced, stalledMillis);
+
+        assertThat(LIMITS.killReason(ranMillis, hasWritten, standing)).isEqualTo(Optional.ofNullable(expected));
+    }
+
+    @Test
+    void the_busy_timeout_is_never_below_the_detection_timeout() {
+        assertThat(new BusyLimits(1000, 6000).busyMillis()).isEqualTo(6000);
+    }
+
+    @Test
+    void a_short_busy_timeout_still_leaves_ten_seconds_for_a_failover() {
+        BusyLimits limits = new BusyLimits(1000, 400);
+        var serving = new BusyLimits.MemberState(false, false, 0);
+
+        assertThat(limits.killReason(10_999, true, serving)).isEmpty();
+        assertThat(limits.killReason(11_000, true, serving)).contains(BusyLimits.Kill.NO_SUCCESSOR);
+    }
+
+    @Test
+    void a_script_that_only_followed_a_long_one_is_not_to_blame() {
+        assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 30_000)).isTrue();
+        assertThat(LIMITS.causedTimeout(BusyLimits.Kill.TIMEOUT, 1)).isFalse();
+        assertThat(LIMITS.causedTimeout(BusyLimits.Kill.STALL, 1000)).isFalse();
+        assertThat(LIMITS.causedTimeout(BusyLimits.Kill.FENCED, 29_000)).isFalse();
+    }
+}

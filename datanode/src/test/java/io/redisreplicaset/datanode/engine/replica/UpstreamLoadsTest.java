@@ -1,0 +1,293 @@
+package io.redisreplicaset.datanode.engine.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.MembershipUnderTest;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
+import io.redisreplicaset.datanode.engine.replica.UpstreamLoad.Progress;
+import io.redisreplicaset.datanode.keyspace.DatabaseReader;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.SnapshotEndedException;
+import io.redisreplicaset.datanode.memory.SnapshotView;
+import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests how a replica treats its existing data during a full sync. `maxmemory` is 192 MB, and a load may use 256 MB.
+final class UpstreamLoadsTest {
+    private static final Optional<ReplicationId> ID = Optional.of(new ReplicationId("ab".repeat(20)));
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final SnapshotFixture node = new SnapshotFixture();
+    private final SnapshotFixture master = new SnapshotFixture();
+    private boolean othersCountOnData = true;
+    private boolean hasGivenUp;
+    private boolean isMember = true;
+
+    private UpstreamLoad load = load(new SnapshotsOnDisk(node, directory));
+    private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
+
+    private UpstreamLoad load(SnapshotsOnDisk on) {
+        MembershipUnderTest membership = new MembershipUnderTest() {
+            @Override
+            public boolean isMember() {
+                return isMember;
+            }
+
+            @Override
+            public boolean mustKeepData() {
+                return othersCountOnData;
+            }
+
+            @Override
+            public void onDataDiscarded() {
+                hasGivenUp = true;
+            }
+        };
+        ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+        return new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, node.loads, on.disk)
+                .begin(new SnapshotFraming.UntilMark("m".repeat(40)), ID, 100);
+    }
+
+    @BeforeEach
+    void a_node_with_data_and_a_master_with_other_data() {
+        disk = new SnapshotsOnDisk(node, directory);
+        load = load(disk);
+        node.set(0, "old", "value");
+        for (int i = 0; i < 1000; i++) {
+            master.set(0, "key" + i, "value" + i);
+        }
+    }
+
+    /// Returns an RDB snapshot of the master's data whose `used-mem` aux field is `memoryBytes`.
+    private byte[] copy(long memoryBytes) {
+        RdbWriter writer = new RdbWriter(true, true);
+        writer.begin();
+        writer.aux("used-mem", Long.toString(memoryBytes));
+        writer.aux(HistoryMarker.SNAPSHOT_FIELD, "set 1 a 1 1");
+        DatabaseReader database = master.core.dataset().keyspace().reader().database(0);
+        for (StoredKey key = database.next(); key != null; key = database.next()) {
+            writer.database(0, database.size(), 0);
+            writer.entry(key);
+        }
+        writer.end();
+        return Arrays.copyOf(writer.buffer(), writer.size());
+    }
+
+    private boolean hasOldData() {
+        return node.core.dataset().keyspace().database(0).find("old".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
+                != null;
+    }
+
+    private Progress toTheEnd() {
+        Progress progress = load.arrived();
+        for (int i = 0; i < 100 && progress == Progress.BUSY; i++) {
+            disk.turns(1);
+            progress = load.runSlice();
+        }
+        return progress;
+    }
+
+    @Test
+    void data_that_others_count_on_stays_beside_the_copy_until_that_is_whole() {
+        byte[] copy = copy(100_000_000);
+        load.take(copy, 0, copy.length - 1);
+        for (int i = 0; i < 10; i++) {
+            load.runSlice();
+        }
+        assertThat(hasOldData()).isTrue();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
+
+        load.take(copy, copy.length - 1, 1);
+
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.digest()).isEqualTo(master.digest());
+        assertThat(hasGivenUp).isFalse();
+    }
+
+    @Test
+    void without_room_for_both_the_copy_is_on_disk_before_the_data_goes() {
+        byte[] copy = copy(210_000_000);
+        load.take(copy, 0, copy.length);
+        assertThat(load.arrived()).isEqualTo(Progress.BUSY);
+        load.runSlice();
+        assertThat(hasOldData()).isTrue();
+
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.digest()).isEqualTo(master.digest());
+        assertThat(hasGivenUp).isFalse();
+    }
+
+    @Test
+    void data_that_nobody_counts_on_goes_first() {
+        othersCountOnData = false;
+        byte[] copy = copy(100_000_000);
+        load.take(copy, 0, copy.length / 2);
+        assertThat(hasOldData()).isFalse();
+        assertThat(hasGivenUp).isTrue();
+
+        load.take(copy, copy.length / 2, copy.length - copy.length / 2);
+
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.digest()).isEqualTo(master.digest());
+    }
+
+    @Test
+    void who_still_reads_the_old_data_does_not_keep_its_memory() {
+        othersCountOnData = false;
+        Memory memory = node.core.dataset().keyspace().memory();
+        SnapshotView view = memory.beginSnapshot(Long.MAX_VALUE);
+        byte[] copy = copy(100_000_000);
+        load.take(copy, 0, copy.length);
+        assertThat(memory.hasSnapshot()).isFalse();
+        assertThatThrownBy(() -> view.getInt(Memory.ROOTS)).isInstanceOf(SnapshotEndedException.class);
+
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.core.dataset().keyspace().hasPendingLazyFree()).isFalse();
+    }
+
+    @Test
+    void a_copy_that_does_not_fit_is_refused_in_a_sentence_and_costs_nothing() {
+        othersCountOnData = false;
+        byte[] copy = copy(300_000_000);
+        assertThat(load.take(copy, 0, copy.length)).isEqualTo(Progress.FAILED);
+        assertThat(load.failure())
+                .isEqualTo("the data needs about 286.1 MB, and this node has 256.0 MB for it. Raise the"
+                        + " memory limit (spec.resources.limits.memory in Kubernetes) to at least 504Mi");
+        assertThat(hasOldData()).isTrue();
+        assertThat(hasGivenUp).isFalse();
+    }
+
+    @Test
+    void the_way_is_chosen_as_soon_as_the_first_database_comes() {
+        othersCountOnData = false;
+        byte[] copy = copy(100_000_000);
+        int at = 0;
+        while (hasOldData()) {
+            assertThat(load.take(copy, at++, 1)).isEqualTo(Progress.HUNGRY);
+        }
+        assertThat(at).isBetween(50, 150);
+        load.take(copy, at, copy.length - at);
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.digest()).isEqualTo(master.digest());
+    }
+
+    private void copyAsReplicaOfNoSet() {
+        isMember = false;
+        load = load(disk);
+        byte[] copy = copy(1);
+        load.take(copy, 0, copy.length);
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
+    }
+
+    @Test
+    void a_replica_of_no_set_keeps_the_copy_as_its_own_snapshot() throws IOException {
+        copyAsReplicaOfNoSet();
+
+        assertThat(disk.loaded()).isEqualTo(master.digest());
+        assertThat(disk.temporaries()).isEmpty();
+    }
+
+    @Test
+    void a_copy_that_can_not_be_kept_is_served_all_the_same() throws IOException {
+        Files.createDirectory(disk.file());
+
+        copyAsReplicaOfNoSet();
+
+        assertThat(node.digest()).isEqualTo(master.digest());
+        assertThat(node.logged).anyMatch(line -> line.contains("not kept on disk"));
+        disk.turns(1);
+        assertThat(disk.temporaries()).isEmpty();
+    }
+
+    @Test
+    void a_replica_that_never_saves_can_be_told_to_leave_no_file() {
+        node.settings.set(Directives.SAVE, List.of());
+        node.settings.set(Directives.RDB_DELETE_SYNC_FILES, true);
+
+        copyAsReplicaOfNoSet();
+
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private void beginToLoadFromFile() {
+        isMember = false;
+        load = load(disk);
+        byte[] copy = copy(1);
+        load.take(copy, 0, copy.length);
+        load.arrived();
+        disk.turns(1);
+        load.runSlice();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
+    }
+
+    @Test
+    void the_load_of_a_small_file_is_brief_until_the_file_has_its_name() {
+        beginToLoadFromFile();
+
+        do {
+            assertThat(node.core.dataset().loadProgress().isBrief()).isTrue();
+            disk.turns(1);
+        } while (load.runSlice() == Progress.BUSY);
+
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
+        assertThat(node.digest()).isEqualTo(master.digest());
+    }
+
+    @Test
+    void nobody_waits_long_for_a_disk_that_stands_still() {
+        beginToLoadFromFile();
+
+        node.clock.advanceNanos(2_000_000_000L);
+
+        assertThat(load.runSlice()).isEqualTo(Progress.BUSY);
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void nobody_waits_for_a_load_that_was_given_up() {
+        beginToLoadFromFile();
+
+        load.cancel();
+
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void nobody_waits_for_a_large_file() {
+        node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 1024L);
+
+        beginToLoadFromFile();
+
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void the_file_of_a_load_that_was_given_up_is_removed_by_the_thread_of_the_disk() throws IOException {
+        beginToLoadFromFile();
+
+        load.cancel();
+        assertThat(disk.temporaries()).hasSize(1);
+
+        disk.turns(1);
+        assertThat(disk.temporaries()).isEmpty();
+    }
+}

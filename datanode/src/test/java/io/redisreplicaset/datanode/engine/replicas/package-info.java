@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.engine.replicas;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.redisreplicaset.datanode.engine.upstream;
-
-import org.jspecify.annotations.NullMarked;

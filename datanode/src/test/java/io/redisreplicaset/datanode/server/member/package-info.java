@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.server.member;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.redisreplicaset.datanode.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class GcTriggerTest {
+    private long liveMib = 5;
+    private long garbageMib;
+    private long takenMib = 32;
+    private long seconds;
+    private int collections;
+    private long pauseMillis = 5;
+    private long pausedNanos;
+    private final GcTrigger garbage =
+            new GcTrigger(() -> (liveMib + garbageMib) << 20, () -> takenMib << 20, this::collect, () -> pausedNanos);
+
+    private void collect() {
+        garbageMib = 0;
+        collections++;
+        pausedNanos += pauseMillis * 1_000_000;
+    }
+
+    private void pass(int count, long mibEachSecond) {
+        for (int i = 0; i < count; i++) {
+            garbageMib += mibEachSecond;
+            takenMib = Math.max(takenMib, liveMib + garbageMib);
+            garbage.tick(++seconds * 1_000_000_000);
+        }
+    }
+
+    @Test
+    void a_small_heap_is_never_collected() {
+        pass(20, 1);
+        pass(1000, 0);
+
+        assertThat(collections).isZero();
+    }
+
+    @Test
+    void garbage_is_bounded_while_large_values_keep_coming() {
+        pass(100, 30);
+
+        assertThat(takenMib).isLessThan(300);
+        assertThat(collections).isEqualTo(11);
+    }
+
+    @Test
+    void when_they_have_ceased_it_is_collected_until_the_heap_is_small() {
+        pass(1, 200);
+        pass(9, 0);
+        assertThat(collections).isZero();
+
+        pass(11, 0);
+        takenMib = 32;
+        pass(1000, 0);
+
+        assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void a_heap_that_does_not_shrink_is_not_collected_for_ever() {
+        takenMib = 1024;
+
+        pass(1000, 0);
+
+        assertThat(collections).isEqualTo(4);
+    }
+
+    @Test
+    void a_heap_full_of_what_lives_is_collected_once() {
+        liveMib = 100;
+
+        pass(1000, 0);
+
+        assertThat(collections).isEqualTo(1);
+    }
+
+    @Test
+    void where_much_lives_and_garbage_trickles_collections_are_rare() {
+        liveMib = 200;
+        pauseMillis = 400;
+
+        for (int i = 0; i < 60; i++) {
+            pass(1, 20);
+            pass(19, 0);
+        }
+
+        assertThat(collections).isLessThan(7);
+    }
+}

@@ -1,0 +1,88 @@
+package io.redisreplicaset.datanode.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import org.junit.jupiter.api.Test;
+
+/// Tests the memory budget, including changes to the memory limit of a running pod.
+final class SystemMemoryTest {
+    private static final long MB = 1L << 20;
+    private static final long TEN_SECONDS = 10_000_000_000L;
+
+    private MemoryBudget pod = limitedTo(256 * MB);
+
+    private static MemoryBudget limitedTo(long systemBytes) {
+        return MemoryBudget.ofContainer(systemBytes);
+    }
+
+    /// Changes the limit, and lets ten seconds pass.
+    private void resize(EngineUnderTest node, long systemBytes) {
+        SystemMemory memory = new SystemMemory(node.core.memoryLimits().use(), 0, () -> pod);
+        pod = limitedTo(systemBytes);
+        memory.tick(TEN_SECONDS - 1);
+        assertThat(node.core.memoryLimits().use().budget().limitBytes()).isEqualTo(256 * MB);
+        memory.tick(TEN_SECONDS);
+    }
+
+    @Test
+    void maxmemory_follows_the_limit_of_a_running_pod() {
+        EngineUnderTest node = new EngineUnderTest();
+
+        resize(node, 352 * MB);
+
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(160 * MB);
+        assertThat(node.client().send("INFO memory"))
+                .contains("maxmemory:" + 160 * MB, "total_system_memory:" + 352 * MB, "mem_limit_data:" + 182 * MB);
+    }
+
+    @Test
+    void a_maxmemory_that_the_configuration_names_stays() {
+        EngineUnderTest node = new EngineUnderTest("maxmemory 50mb");
+
+        resize(node, 352 * MB);
+
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(50 * MB);
+    }
+
+    @Test
+    void a_maxmemory_that_does_not_fit_is_capped_and_stays_configured() {
+        EngineUnderTest node = new EngineUnderTest("maxmemory 180mb");
+
+        resize(node, 256 * MB);
+
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(80 * MB);
+        assertThat(node.client().send("CONFIG GET maxmemory")).contains("" + 180 * MB);
+        assertThat(node.client().send("CONFIG SET maxmemory 100gb")).isEqualTo("+OK");
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(80 * MB);
+    }
+
+    @Test
+    void a_limit_that_the_process_alone_would_fill_is_refused() throws ConfigException {
+        SystemMemory.requireEnough(200 << 20);
+
+        assertThatThrownBy(() -> SystemMemory.requireEnough(128 << 20))
+                .hasMessage("memory limit: wanted at least 200 MiB, got 128 MiB");
+    }
+
+    @Test
+    void a_backlog_that_does_not_fit_names_the_limit_to_raise() {
+        EngineUnderTest node = new EngineUnderTest("repl-backlog-size 1000gb");
+
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
+                .hasMessageStartingWith("repl-backlog-size: wanted at most ")
+                .hasMessageContaining("raise the memory limit (spec.resources.limits.memory");
+    }
+
+    @Test
+    void a_member_whose_backlog_would_evict_every_key_is_refused() {
+        EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
+
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
+                .hasMessage(
+                        "repl-backlog-size: wanted less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
+    }
+}

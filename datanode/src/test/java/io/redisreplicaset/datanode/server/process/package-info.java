@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.server.process;
+
+import org.jspecify.annotations.NullMarked;

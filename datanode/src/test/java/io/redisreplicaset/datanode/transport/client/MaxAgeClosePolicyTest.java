@@ -1,0 +1,69 @@
+package io.redisreplicaset.datanode.transport.client;
+
+import static io.redisreplicaset.datanode.transport.client.MaxAgeClosePolicy.DRAIN_AGE_NANOS;
+import static io.redisreplicaset.datanode.transport.client.MaxAgeClosePolicy.IDLE_CLOSE_AGE_NANOS;
+import static io.redisreplicaset.datanode.transport.client.MaxAgeClosePolicy.MAX_AGE_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.transport.client.ProxyClosePolicy.Stage;
+import org.junit.jupiter.api.Test;
+
+final class MaxAgeClosePolicyTest {
+    private final MaxAgeClosePolicy clock = new MaxAgeClosePolicy(0);
+
+    @Test
+    void stops_behind_a_reply_when_it_is_old_enough() {
+        clock.onRequest();
+        clock.onReply();
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.isForwarding()).isTrue();
+
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.isForwarding()).isFalse();
+    }
+
+    @Test
+    void a_request_that_is_being_sent_is_not_cut_off() {
+        clock.onRequest();
+
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, true, false)).isEqualTo(Stage.PASSES);
+    }
+
+    @Test
+    void a_client_that_always_has_a_request_under_way_is_stopped_all_the_same() {
+        clock.onRequest();
+
+        assertThat(clock.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(DRAIN_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+    }
+
+    @Test
+    void once_stopped_it_stays_so() {
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+
+        clock.onRequest();
+
+        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS + 1, false, false)).isEqualTo(Stage.STOPS);
+    }
+
+    @Test
+    void does_not_wait_to_grow_old_where_the_node_is_to_end() {
+        assertThat(clock.at(1, true, false)).isEqualTo(Stage.STOPS);
+    }
+
+    @Test
+    void a_client_that_does_not_take_its_replies_is_let_go_in_the_end() {
+        assertThat(clock.at(MAX_AGE_NANOS - 1, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(MAX_AGE_NANOS, false, false)).isEqualTo(Stage.ENDS);
+    }
+
+    @Test
+    void a_request_to_a_master_that_was_replaced_does_not_wait_for_the_longest_time() {
+        clock.onRequest();
+
+        assertThat(clock.at(1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true)).isEqualTo(Stage.ENDS);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.transport.client;
+
+import org.jspecify.annotations.NullMarked;

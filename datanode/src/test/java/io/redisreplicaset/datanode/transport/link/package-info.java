@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.transport.link;
+
+import org.jspecify.annotations.NullMarked;

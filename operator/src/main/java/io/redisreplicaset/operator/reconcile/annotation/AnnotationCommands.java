@@ -1,0 +1,153 @@
+package io.redisreplicaset.operator.reconcile.annotation;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.Problem;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Handles one-shot command annotations. Each is removed when it completes or fails, with an Event for the outcome;
+/// otherwise it would run again after the next failover.
+///
+/// One instance per replica set, called by its reconcile thread.
+public final class AnnotationCommands {
+    private static final int UNPROCESSABLE = 422;
+
+    private final KubernetesClient client;
+    private final SetEvents events;
+    private final OperatorMetrics metrics;
+    private final Map<String, String> refusedRemovals = new TreeMap<>();
+    private volatile SwitchoverCommand switchover = SwitchoverCommand.NONE;
+
+    public AnnotationCommands(KubernetesClient client, SetEvents events, OperatorMetrics metrics) {
+        this.client = client;
+        this.events = events;
+        this.metrics = metrics;
+    }
+
+    /// Reads the switchover annotation. Call before the coordinator runs with these annotations.
+    ///
+    /// @param now monotonic time
+    public void observe(RedisReplicaSet set, Instant now) {
+        switchover = switchover.seen(annotation(set, IntentReader.SWITCHOVER_TO), now);
+    }
+
+    /// Receives the reason of each Event that the coordinator emits, to detect a failed switchover.
+    public void onEvent(Reason reason) {
+        if (reason == Reason.SWITCHOVER_FAILED) {
+            switchover = switchover.failed();
+        }
+    }
+
+    /// Reports and removes invalid command annotations, which the coordinator ignores anyway. Thread-safe.
+    ///
+    /// @return an error message for each removal that the API server rejected
+    public List<String> removeInvalid(RedisReplicaSet set) {
+        List<String> refusals = new ArrayList<>();
+        for (Problem problem : IntentReader.problems(set)) {
+            boolean isSwitchover = problem.field().contains(IntentReader.SWITCHOVER_TO);
+            events.emit(
+                    SetReference.of(set),
+                    isSwitchover ? Reason.SWITCHOVER_FAILED : Reason.SPEC_REJECTED,
+                    problem.sentence());
+            tryToRemove(set, isSwitchover ? IntentReader.SWITCHOVER_TO : IntentReader.ALLOW_DATA_LOSS)
+                    .ifPresent(refusals::add);
+        }
+        return refusals;
+    }
+
+    /// Removes the annotations of finished commands.
+    ///
+    /// @param set the resource with the annotations that the coordinator acted on
+    /// @param status the status after the coordinator ran
+    /// @param now monotonic time
+    public void removeFinished(RedisReplicaSet set, RedisReplicaSetStatus status, Instant now) {
+        switch (switchover.judge(status, now)) {
+            case SwitchoverCommand.Verdict.Open _ -> {}
+            case SwitchoverCommand.Verdict.Done _ -> remove(set, IntentReader.SWITCHOVER_TO);
+            case SwitchoverCommand.Verdict.FailureReported _ -> remove(set, IntentReader.SWITCHOVER_TO);
+            case SwitchoverCommand.Verdict.TimedOut(String why) -> {
+                events.emit(SetReference.of(set), Reason.SWITCHOVER_FAILED, why, switchover.target());
+                switchover = switchover.failed();
+                remove(set, IntentReader.SWITCHOVER_TO);
+            }
+        }
+        if (status.master() != null) {
+            remove(set, RedisReplicaSet.RESTORING);
+        }
+        boolean allowanceIsOver = annotation(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
+                && status.failover() == null
+                && status.masterEpoch() > allowedEpoch(set);
+        if (allowanceIsOver) {
+            remove(set, IntentReader.ALLOW_DATA_LOSS);
+        }
+    }
+
+    private static long allowedEpoch(RedisReplicaSet set) {
+        return IntentReader.intent(set, "").allowDataLoss().orElse(Long.MAX_VALUE);
+    }
+
+    public static Optional<String> annotation(RedisReplicaSet set, String name) {
+        Map<String, String> annotations = set.getMetadata().getAnnotations();
+        return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
+    }
+
+    /// Removes the annotation only if its value is unchanged, since a new value is a new command. A rejection does not
+    /// fail the reconcile.
+    public void remove(RedisReplicaSet set, String annotation) {
+        tryToRemove(set, annotation).ifPresent(why -> refusedRemovals.put(annotation, why));
+    }
+
+    /// Returns and clears the API server errors that [#remove] has collected since the last call.
+    public List<String> takeRefusals() {
+        List<String> refusals = List.copyOf(refusedRemovals.values());
+        refusedRemovals.clear();
+        return refusals;
+    }
+
+    /// @return the error message if the API server rejects the removal
+    private Optional<String> tryToRemove(RedisReplicaSet set, String annotation) {
+        Optional<String> value = annotation(set, annotation);
+        if (value.isEmpty()) {
+            return Optional.empty();
+        }
+        String path = "/metadata/annotations/" + annotation.replace("~", "~0").replace("/", "~1");
+        String patch = client.getKubernetesSerialization()
+                .asJson(List.of(
+                        Map.of("op", "test", "path", path, "value", value.get()),
+                        Map.of("op", "remove", "path", path)));
+        try {
+            client.resource(set).patch(PatchContext.of(PatchType.JSON), patch);
+            metrics.wrote("annotation");
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            // An admission policy denial and a failed JSON Patch test both return 422, so check the message.
+            boolean isAnother = refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                    || (refused.getCode() == UNPROCESSABLE
+                            && !ApiErrors.messageOf(refused).contains(" denied "));
+            if (isAnother) {
+                return Optional.empty();
+            }
+            if (!ApiErrors.isLasting(refused)) {
+                throw refused;
+            }
+            return Optional.of(
+                    "Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.redisreplicaset.operator.reconcile.annotation;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reconciles replication from an external server (`spec.source`) using its Secrets and annotations. Confined to the
+/// reconcile thread.
+public final class SourceReconciler {
+    /// The maximum age of the cached Secrets: just under the one-minute reconcile interval of an idle set.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
+
+    /// Reread sooner while replication from the source fails, because the user may be fixing a Secret.
+    private static final Duration REREAD_FAILING_AFTER = Duration.ofSeconds(5);
+
+    private final NamedSecrets secrets;
+    private final InstantSource clock;
+    private final SourceSync keeper;
+    private @Nullable Reading last;
+    private boolean isFailing;
+
+    /// The annotations that were set while the spec was valid, and are still present.
+    private Map<String, String> annotations = Map.of();
+
+    private record Reading(SourceSpec source, SourceAccess access, Instant at) {}
+
+    public SourceReconciler(SetRuntime runtime, OperatorEnvironment env) {
+        this.secrets = new NamedSecrets(env.client(), env.metrics());
+        this.clock = env.steadyClock();
+        this.keeper = new SourceSync(runtime, clock);
+    }
+
+    /// Returns when the source next needs a reconcile, capped at `latest`.
+    public Instant nextReconcileAt(Instant latest) {
+        Instant reread = clock.instant().plus(REREAD_FAILING_AFTER);
+        return keeper.nextReconcile(isFailing && reread.isBefore(latest) ? reread : latest);
+    }
+
+    /// Runs one reconcile of the replication from the external server.
+    ///
+    /// @param judged the set with its last valid spec
+    /// @param stored the set as read uncached, because a cache may still show a removed command annotation
+    /// @param isRefused whether the stored spec is invalid. New command annotations then wait, since they may be
+    ///     meant for the source in that spec
+    public SourceSync.Result reconcile(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
+        long generation = judged.getMetadata().getGeneration();
+        if (!isRefused && stored.getMetadata().getGeneration() != generation) {
+            // Skip this reconcile: the spec has changed since it was validated, and the command annotations may refer
+            // to the new one.
+            return SourceSync.Result.NOTHING;
+        }
+        SourceStatus before = stored.getStatus().source();
+        Map<String, String> given =
+                new HashMap<>(Objects.requireNonNullElse(stored.getMetadata().getAnnotations(), Map.of()));
+        if (isRefused) {
+            given.entrySet().retainAll(annotations.entrySet());
+        }
+        annotations = given;
+        DesiredSource desired = DesiredSource.of(judged.getSpec(), annotations, source -> access(judged, source));
+        SourceSync.Result turn = keeper.reconcile(view, desired, before, generation);
+        SourceStatus after = turn.describe().apply(stored.getStatus()).source();
+        isFailing = after != null && after.state() == SourceState.FAILING;
+        return turn;
+    }
+
+    private SourceAccess access(RedisReplicaSet set, SourceSpec source) {
+        Instant now = clock.instant();
+        Optional<Reading> same =
+                Optional.ofNullable(last).filter(reading -> reading.source().equals(source));
+        Duration age = isFailing ? REREAD_FAILING_AFTER : REREAD_AFTER;
+        if (same.isPresent() && same.get().at().plus(age).isAfter(now)) {
+            return same.get().access();
+        }
+        SourceAccess access;
+        try {
+            access = SourceAccess.of(source, (name, key) -> entry(set, name, key));
+        } catch (KubernetesClientException failed) {
+            access = same.map(Reading::access).orElseGet(() -> new SourceAccess.Lacking(PlainReason.of(failed)));
+        }
+        last = new Reading(source, access, now);
+        return access;
+    }
+
+    private Optional<SourceAccess.Entry> entry(RedisReplicaSet set, String name, String key) {
+        return Optional.ofNullable(secrets.read(set, name))
+                .flatMap(secret -> NodeSecret.password(secret, key)
+                        .map(value -> new SourceAccess.Entry(
+                                value, secret.getMetadata().getResourceVersion())));
+    }
+}

@@ -1,0 +1,57 @@
+package io.redisreplicaset.operator.reconcile.annotation;
+
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Tracks the progress of a switchover requested by annotation. Pure.
+///
+/// @param target the requested master; empty if there is no annotation
+/// @param since when the annotation was first seen, in monotonic time
+/// @param hasFailed whether an attempt was aborted and reported
+record SwitchoverCommand(Optional<String> target, Instant since, boolean hasFailed) {
+    static final SwitchoverCommand NONE = new SwitchoverCommand(Optional.empty(), Instant.EPOCH, false);
+
+    /// How long to wait for the target to become eligible as master.
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    sealed interface Verdict {
+        /// No switchover is requested, or it is still pending.
+        record Open() implements Verdict {}
+
+        /// The target is now the master.
+        record Done() implements Verdict {}
+
+        /// The switchover failed, and an Event has already reported that.
+        record FailureReported() implements Verdict {}
+
+        /// The switchover request timed out.
+        record TimedOut(String why) implements Verdict {}
+    }
+
+    SwitchoverCommand seen(Optional<String> named, Instant now) {
+        return named.equals(target) ? this : new SwitchoverCommand(named, now, false);
+    }
+
+    SwitchoverCommand failed() {
+        return new SwitchoverCommand(target, since, target.isPresent());
+    }
+
+    Verdict judge(RedisReplicaSetStatus status, Instant now) {
+        if (target.isEmpty() || status.failover() != null) {
+            return new Verdict.Open();
+        }
+        if (target.get().equals(status.master())) {
+            return new Verdict.Done();
+        }
+        if (hasFailed) {
+            return new Verdict.FailureReported();
+        }
+        return since.plus(TIMEOUT).isAfter(now)
+                ? new Verdict.Open()
+                : new Verdict.TimedOut(
+                        target.get() + " could not be promoted within " + TIMEOUT.toSeconds()
+                                + " s: it is not ready, not synced, not a voter, has replica-priority 0, or its " + "Kubernetes node is cordoned or tainted");
+    }
+}

@@ -1,0 +1,240 @@
+package io.redisreplicaset.operator.reconcile.backup;
+import io.redisreplicaset.operator.reconcile.kube.Warnings;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.backup.BackupMachine;
+import io.redisreplicaset.operator.backup.BackupResult;
+import io.redisreplicaset.operator.backup.BackupStep;
+import io.redisreplicaset.operator.backup.JobOutcome;
+import io.redisreplicaset.operator.desired.BackupJobs;
+import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// Advances one backup by one step per reconcile. The backup, its replica set and its Job are read uncached, and only
+/// while it is in progress, so only the backups themselves need a watch.
+@ControllerConfiguration(
+        name = "redisreplicasetbackup",
+        // Reconcile on status changes too: the retention policy expires a backup by a status update, which does not
+        // change `metadata.generation`.
+        generationAwareEventProcessing = false)
+public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup> {
+    private static final Duration FAST_POLL = Duration.ofSeconds(1);
+
+    /// The poll interval for a backup that has been in its phase for longer than this interval.
+    private static final Duration SLOW_POLL = Duration.ofSeconds(15);
+
+    private final KubernetesClient client;
+    private final SetEvents events;
+    private final OperatorMetrics metrics;
+    private final InstantSource wallClock;
+    private final String image;
+    private final BooleanSupplier leads;
+
+    /// @param image the operator's image, which the Jobs run
+    /// @param leads false while this process is a standby
+    public BackupReconciler(
+            KubernetesClient client,
+            SetEvents events,
+            OperatorMetrics metrics,
+            InstantSource wallClock,
+            String image,
+            BooleanSupplier leads) {
+        this.leads = leads;
+        this.client = client;
+        this.events = events;
+        this.metrics = metrics;
+        this.wallClock = wallClock;
+        this.image = image;
+    }
+
+    @Override
+    public UpdateControl<RedisReplicaSetBackup> reconcile(
+            RedisReplicaSetBackup cached, Context<RedisReplicaSetBackup> context) {
+        BackupPhase phase = cached.getStatus().phase();
+        boolean hasEnded = phase == BackupPhase.COMPLETED || phase == BackupPhase.FAILED;
+        if (hasEnded && BackupResult.missing(cached, cached.getStatus()).isEmpty()) {
+            return UpdateControl.noUpdate();
+        }
+        if (!leads.getAsBoolean()) {
+            return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(hasEnded ? SLOW_POLL : FAST_POLL);
+        }
+        if (hasEnded) {
+            recordResult(cached, cached.getStatus());
+            return UpdateControl.noUpdate();
+        }
+        RedisReplicaSetBackup backup = client.resource(cached).get();
+        if (backup == null || backup.isMarkedForDeletion() || !step(backup)) {
+            return UpdateControl.noUpdate();
+        }
+        Instant now = wallClock.instant();
+        boolean isYoung =
+                backup.getStatus().phaseSince().orElse(now).plus(SLOW_POLL).isAfter(now);
+        return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(isYoung ? FAST_POLL : SLOW_POLL);
+    }
+
+    /// @return whether the backup needs another reconcile
+    private boolean step(RedisReplicaSetBackup backup) {
+        Optional<RedisReplicaSet> set = Optional.ofNullable(client.resources(RedisReplicaSet.class)
+                .inNamespace(backup.getMetadata().getNamespace())
+                .withName(backup.getSpec().setName())
+                .get());
+        BackupStep step = new BackupMachine(backup, set, wallClock.instant()).next(outcome(backup));
+        switch (step) {
+            case BackupStep.Rest(), BackupStep.Wait() -> {}
+            case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
+                if (replaceStatus(client, tryToRecordResult(backup, status), status)) {
+                    metrics.wrote("backup");
+                    reason.ifPresent(why -> events.emit(SetReference.of(backup), why, status.message()));
+                }
+            }
+            case BackupStep.StartSaving(RedisReplicaSet own) -> create(BackupJobs.saving(backup, own, image));
+            case BackupStep.StartRemoving() ->
+                create(BackupJobs.removing(
+                        backup, set.map(RedisReplicaSet::getSpec).orElseGet(RedisReplicaSetSpec::defaults), image));
+            case BackupStep.Forget() -> {
+                client.resource(backup).delete();
+                metrics.wrote("backup");
+                String words = backup.getMetadata().getName() + " is removed";
+                events.emit(
+                        set.map(SetReference::of).orElseGet(() -> SetReference.of(backup)),
+                        Reason.BACKUP_REMOVED,
+                        words);
+            }
+        }
+        return !(step instanceof BackupStep.Rest);
+    }
+
+    /// Writes the result annotation before the final status, so that a completed backup has it. An API error does not
+    /// block the status update: the next reconcile retries and reports it.
+    private RedisReplicaSetBackup tryToRecordResult(RedisReplicaSetBackup backup, BackupStatus status) {
+        try {
+            return recordResult(backup, status);
+        } catch (KubernetesClientException refused) {
+            return backup;
+        }
+    }
+
+    /// Patches the result annotation, conditional on the resourceVersion. After a conflict the informer delivers the
+    /// newer version.
+    private RedisReplicaSetBackup recordResult(RedisReplicaSetBackup backup, BackupStatus status) {
+        Optional<String> result = BackupResult.missing(backup, status);
+        if (result.isEmpty()) {
+            return backup;
+        }
+        Map<String, Object> metadata = Map.of(
+                "resourceVersion", backup.getMetadata().getResourceVersion(),
+                "annotations", Map.of(BackupResult.ANNOTATION, result.get()));
+        try {
+            RedisReplicaSetBackup patched = client.resource(backup)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+            metrics.wrote("backup");
+            return patched;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT
+                    && refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw refused;
+            }
+            return backup;
+        }
+    }
+
+    private JobOutcome outcome(RedisReplicaSetBackup backup) {
+        String namespace = backup.getMetadata().getNamespace();
+        String name = BackupNames.job(backup);
+        // Read the Job before its pods: if the Job has finished, the pod status read afterwards is final too.
+        Job job =
+                client.batch().v1().jobs().inNamespace(namespace).withName(name).get();
+        List<Pod> pods = job == null
+                ? List.of()
+                : client.pods()
+                        .inNamespace(namespace)
+                        .withLabel(BackupJobs.JOB_LABEL, name)
+                        .list()
+                        .getItems();
+        Optional<String> refusal = job != null && pods.isEmpty() ? refusalOfPod(job) : Optional.empty();
+        return JobOutcome.of(job, pods, refusal);
+    }
+
+    /// Returns why the Job's pod could not be created. The Job controller reports this only in a `FailedCreate` Event.
+    private Optional<String> refusalOfPod(Job job) {
+        return Warnings.latest(Warnings.in(client, job.getMetadata().getNamespace())
+                        .about(job)
+                        .filter(event -> "FailedCreate".equals(event.getReason())))
+                .map(Event::getMessage)
+                .map(message -> Obstacle.of(message).message());
+    }
+
+    private void create(Job job) {
+        if (writeUnlessConflict(
+                () -> client.resource(PodSecurityIds.fitted(client, job)).create())) {
+            metrics.wrote("job");
+        }
+    }
+
+    /// @return false if the backup has changed since it was read
+    static boolean replaceStatus(KubernetesClient client, RedisReplicaSetBackup read, BackupStatus status) {
+        RedisReplicaSetBackup next = new RedisReplicaSetBackup();
+        next.setMetadata(read.getMetadata());
+        next.setSpec(read.getSpec());
+        next.setStatus(status);
+        return writeUnlessConflict(() -> client.resource(next).updateStatus());
+    }
+
+    /// @return true if the write succeeded, false on 409 Conflict
+    static boolean writeUnlessConflict(Runnable write) {
+        try {
+            write.run();
+            return true;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<RedisReplicaSetBackup> updateErrorStatus(
+            RedisReplicaSetBackup backup, Context<RedisReplicaSetBackup> context, Exception failure) {
+        String message = Obstacle.of(PlainReason.of(failure)).message();
+        events.emit(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
+        if (backup.getStatus().phase() == BackupPhase.RUNNING
+                && !message.equals(backup.getStatus().message())) {
+            // Show the error in the backup's status until the next successful reconcile overwrites it.
+            replaceStatus(client, backup, backup.getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
+        }
+        return ErrorStatusUpdateControl.defaultErrorProcessing();
+    }
+}

@@ -1,0 +1,118 @@
+package io.redisreplicaset.operator.reconcile.backup;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.backup.BackupHealth;
+import io.redisreplicaset.operator.backup.RestorePlan;
+import io.redisreplicaset.operator.backup.Retention;
+import io.redisreplicaset.operator.backup.Schedule;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Applies one replica set's backup schedule and retention, and reports its backup health. Confined to the reconcile
+/// thread.
+public final class BackupScheduleReconciler {
+    private final OperatorEnvironment env; private final Backups backupCache;
+
+    // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
+    private @Nullable String cron;
+    private Optional<Schedule> schedule = Optional.empty();
+
+    public BackupScheduleReconciler(OperatorEnvironment env, Backups backupCache) {
+        this.env = env; this.backupCache = backupCache;
+    }
+
+    /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.
+    ///
+    /// @return the shorter of `wait` and the time until the next scheduled backup
+    public Duration reconcile(RedisReplicaSet set, Duration wait, Obstacles.Source outcome) {
+        BackupPolicy policy = set.getSpec().backup();
+        if (policy == null) {
+            outcome.end(List.of());
+            return wait;
+        }
+        Instant now = env.wallClock().instant();
+        List<RedisReplicaSetBackup> backups = backupCache.of(set);
+        try {
+            schedule(policy).flatMap(times -> times.due(set, backups, now)).ifPresent(this::create);
+            // Expire one backup per reconcile, since a failover may be waiting. The write triggers the next reconcile.
+            unneeded(set, Retention.surplus(set, backups)).ifPresent(backup -> expire(backup, now));
+            outcome.end(List.of());
+        } catch (KubernetesClientException refused) {
+            outcome.end(List.of("Backups: " + PlainReason.of(refused)));
+        }
+        return schedule(policy)
+                .flatMap(times -> times.after(now))
+                .map(next -> Duration.between(now, next))
+                .filter(until -> until.compareTo(wait) < 0)
+                .orElse(wait);
+    }
+
+    private void create(RedisReplicaSetBackup backup) {
+        if (BackupReconciler.writeUnlessConflict(
+                () -> env.client().resource(backup).create())) {
+            env.metrics().wrote("backup");
+        }
+    }
+
+    /// Returns the first backup beyond the retention limit that no new set is being restored from.
+    private Optional<RedisReplicaSetBackup> unneeded(RedisReplicaSet set, List<RedisReplicaSetBackup> surplus) {
+        if (surplus.isEmpty()) {
+            return Optional.empty();
+        }
+        List<RedisReplicaSet> sets = env.client()
+                .resources(RedisReplicaSet.class)
+                .inNamespace(set.getMetadata().getNamespace())
+                .list()
+                .getItems();
+        return surplus.stream()
+                .filter(backup -> sets.stream().noneMatch(each -> RestorePlan.needs(each, backup)))
+                .findFirst();
+    }
+
+    private void expire(RedisReplicaSetBackup backup, Instant now) {
+        BackupStatus expiring = backup.getStatus().in(BackupPhase.EXPIRING, "Expired by the retention policy", now);
+        if (BackupReconciler.replaceStatus(env.client(), backup, expiring)) {
+            env.metrics().wrote("backup");
+        }
+    }
+
+    /// Returns the status with the `BackedUp` condition, or without it if `spec.backup` is unset.
+    public RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        BackupPolicy policy = set.getSpec().backup();
+        if (policy == null) {
+            env.metrics().backups().forget(SetReference.of(set));
+            return status.toBuilder().withoutCondition(ConditionType.BACKED_UP).build();
+        }
+        BackupHealth health = BackupHealth.of(
+                set,
+                policy,
+                schedule(policy),
+                backupCache.of(set),
+                env.wallClock().instant());
+        env.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
+        return status.toBuilder().condition(health.condition()).build();
+    }
+
+    private Optional<Schedule> schedule(BackupPolicy policy) {
+        if (!Objects.equals(policy.schedule(), cron)) {
+            cron = policy.schedule();
+            schedule = Optional.ofNullable(cron).flatMap(Schedule::of);
+        }
+        return schedule;
+    }
+}

@@ -1,0 +1,129 @@
+package io.redisreplicaset.operator.reconcile.backup;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.BackupChoice;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.RestorePlan;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.RestoreContainer;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Bootstraps a new replica set from a backup, and reports the restore's progress.
+public final class RestoreReconciler {
+    private final OperatorEnvironment env; private final SetPods setPods; private final Backups backupCache;
+
+    /// The message of the last Event. Confined to the reconcile thread.
+    private String lastMessage = "";
+
+    public RestoreReconciler(OperatorEnvironment env, SetPods setPods, Backups backupCache) {
+        this.env = env; this.setPods = setPods; this.backupCache = backupCache;
+    }
+
+    private RestorePlan plan(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        return RestorePlan.of(
+                set, status, name -> backupCache.named(set.getMetadata().getNamespace(), name));
+    }
+
+    /// Returns why no pod may be created yet. Also deletes the first pod if its restore source no longer matches the
+    /// spec.
+    public Optional<String> obstacle(RedisReplicaSet set) {
+        if (set.getStatus().rootEpoch() > 0) {
+            return Optional.empty();
+        }
+        return switch (plan(set, set.getStatus())) {
+            case RestorePlan.Waiting(String why) ->
+                Optional.of(why).filter(_ -> setPods.of(set).isEmpty());
+            case RestorePlan.From(RestoreContainer.Source source) -> replaceUnlessFrom(set, Optional.of(source));
+            case RestorePlan.Nothing() -> replaceUnlessFrom(set, Optional.empty());
+        };
+    }
+
+    private Optional<String> replaceUnlessFrom(RedisReplicaSet set, Optional<RestoreContainer.Source> source) {
+        firstPod(set)
+                .filter(pod -> !pod.isMarkedForDeletion() && RestoreContainer.isOutdated(pod, source))
+                .ifPresent(setPods::delete);
+        return Optional.empty();
+    }
+
+    /// Adds the restore init container to the pod if it needs one. Thread-safe.
+    ///
+    /// @throws IllegalStateException if the pod needs a restore but the backup is unavailable
+    public Pod prepare(RedisReplicaSet set, RedisReplicaSetStatus status, int ordinal, Pod pod) {
+        if (ordinal != RestoreContainer.ORDINAL) {
+            return pod;
+        }
+        return switch (plan(set, status)) {
+            case RestorePlan.Nothing() -> pod;
+            case RestorePlan.From(RestoreContainer.Source source) ->
+                RestoreContainer.addTo(pod, source, backupCache.image());
+            case RestorePlan.Waiting(String why) -> throw new IllegalStateException(why);
+        };
+    }
+
+    /// Returns the status with the `Restored` condition if `spec.bootstrap` is set. Once true, the condition never
+    /// changes.
+    public RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        Optional<SetCondition> before = status.conditions().stream()
+                .filter(each -> each.type() == ConditionType.RESTORED)
+                .findFirst();
+        if (before.filter(condition -> condition.status() == ConditionStatus.TRUE)
+                .isPresent()) {
+            return status;
+        }
+        if (set.getSpec().bootstrap() == null) {
+            return status.toBuilder().withoutCondition(ConditionType.RESTORED).build();
+        }
+        Progress progress = progress(set, status, set.getSpec().bootstrap().fromBackup());
+        boolean isNew = !progress.words().equals(lastMessage)
+                && before.filter(old -> old.message().equals(progress.words())).isEmpty();
+        if (isNew) {
+            lastMessage = progress.words();
+            env.events().emit(SetReference.of(set), progress.reason(), progress.words());
+        }
+        return status.toBuilder()
+                .condition(new SetCondition(
+                        ConditionType.RESTORED,
+                        ConditionStatus.of(progress.reason() == Reason.RESTORE_COMPLETED),
+                        progress.reason().word(),
+                        progress.words(),
+                        env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
+                        set.getMetadata().getGeneration()))
+                .build();
+    }
+
+    private record Progress(Reason reason, String words) {}
+
+    private Progress progress(RedisReplicaSet set, RedisReplicaSetStatus status, BackupChoice choice) {
+        String backup = Objects.toString(choice.name(), choice.path());
+        if (!RestorePlan.isWanted(set)) {
+            return new Progress(
+                    Reason.RESTORE_SKIPPED,
+                    backup + " is not restored: the set uses the retained PVCs of an earlier set instead");
+        }
+        if (status.rootEpoch() > 0) {
+            return new Progress(Reason.RESTORE_COMPLETED, "The set was restored from " + backup);
+        }
+        if (plan(set, status) instanceof RestorePlan.Waiting(String why)) {
+            return new Progress(Reason.RESTORE_BLOCKED, why);
+        }
+        return firstPod(set)
+                .flatMap(PodFailureReason::of)
+                .map(trouble -> new Progress(Reason.RESTORE_BLOCKED, trouble.sentence()))
+                .orElseGet(() -> new Progress(Reason.RESTORE_STARTED, "The first node is downloading and loading " + backup));
+    }
+
+    private Optional<Pod> firstPod(RedisReplicaSet set) {
+        return setPods.of(set, Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL));
+    }
+}

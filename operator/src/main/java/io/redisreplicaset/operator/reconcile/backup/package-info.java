@@ -1,0 +1,10 @@
+/// Backups, their schedule, and the restore from one.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [BackupReconciler], [Backups] | reconciles one backup; the backup cache |
+/// | [BackupScheduleReconciler], [RestoreReconciler] | backup schedule and retention; bootstrap from a backup |
+@NullMarked
+package io.redisreplicaset.operator.reconcile.backup;
+
+import org.jspecify.annotations.NullMarked;

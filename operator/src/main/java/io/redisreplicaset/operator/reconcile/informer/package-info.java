@@ -1,0 +1,11 @@
+/// Informers and caches.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [PodWriteCache] | writes that the informer has not delivered yet |
+/// | [KubernetesNodeEventSource], [Host] | watches Kubernetes nodes; a summary of one |
+/// | [SetEventSources], [PodEventSource] | the informers for secondary resources; the pod informer |
+@NullMarked
+package io.redisreplicaset.operator.reconcile.informer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package io.redisreplicaset.operator.reconcile.kube;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+
+/// Checks, before a write, that a replica set owns the Kubernetes object or may adopt it.
+public final class OwnerChecks { private OwnerChecks() {}
+
+    /// Throws unless the set owns the object, or the object is an orphan with the set's labels. The caller's next
+    /// write adopts such an orphan.
+    public static void requireOwnOrOrphan(KubernetesClient client, RedisReplicaSet set, HasMetadata object) {
+        if (Ownership.isOrphan(set, object)) {
+            requireLive(client, set);
+        } else {
+            refuseForeign(object, set.getMetadata().getUid());
+        }
+    }
+
+    /// Throws if the set does not own the object. A leftover of a deleted set with the same name is garbage-collected,
+    /// and then re-created.
+    public static void refuseForeign(HasMetadata object, String setUid) {
+        boolean isOurs = object.getMetadata().getOwnerReferences().stream()
+                .map(OwnerReference::getUid)
+                .anyMatch(setUid::equals);
+        if (!isOurs) {
+            throw new IllegalStateException(
+                    object.getKind() + " " + object.getMetadata().getName() + " already exists and is not owned by this set");
+        }
+    }
+
+    /// Checks with an uncached read that the set still exists. Call before adopting an object: the set may just
+    /// have been deleted with `--cascade=orphan`, and the garbage collector would then delete the adopted object.
+    ///
+    /// @throws IllegalStateException if the RedisReplicaSet was deleted or being deleted
+    public static void requireLive(KubernetesClient client, RedisReplicaSet cached) {
+        RedisReplicaSet live = client.resource(cached).get();
+        if (live == null
+                || live.isMarkedForDeletion()
+                || !live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
+            throw new IllegalStateException("the RedisReplicaSet was deleted");
+        }
+    }
+
+}

@@ -1,0 +1,14 @@
+/// Shared code for Kubernetes API requests.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [BackgroundApiWrite], [BackgroundApiWrites] | API writes that must not delay a failover; those of one set |
+/// | [Obstacles] | the operations that currently fail or hang for one set |
+/// | [Warnings] | the warning Events that explain it |
+/// | [ReconcilePredicate] | which changes to a set trigger a reconcile |
+/// | [OperatorEnvironment] | the Kubernetes client, Event recorder, metrics and clocks |
+/// | [ApiErrors], [OwnerChecks] | interprets API errors; checks that a set owns an object |
+@NullMarked
+package io.redisreplicaset.operator.reconcile.kube;
+
+import org.jspecify.annotations.NullMarked;

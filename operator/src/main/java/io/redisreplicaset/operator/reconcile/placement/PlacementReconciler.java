@@ -1,0 +1,233 @@
+package io.redisreplicaset.operator.reconcile.placement;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.StatusBuilder;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PodSpread;
+import io.redisreplicaset.operator.placement.FaultDomains;
+import io.redisreplicaset.operator.placement.LostMembers;
+import io.redisreplicaset.operator.placement.LostMembers.Decision;
+import io.redisreplicaset.operator.placement.Member;
+import io.redisreplicaset.operator.placement.Rebalancer;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Replaces members on lost Kubernetes nodes, moves members apart, and reports both. The decisions are made in the
+/// package `placement`. Owned by the thread that reconciles the set.
+public final class PlacementReconciler {
+    /// The revision label given to a pod that should move to another Kubernetes node. It matches no spec, so the
+    /// rolling update replaces the pod with its usual safety checks.
+    private static final String MOVING = "moving";
+
+    /// How long a Kubernetes node must have been ready before a member is moved to it.
+    private static final Duration MIN_HOST_READY_TIME = Duration.ofSeconds(15);
+
+    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcReconciler; private final KubernetesNodeEventSource kubernetesNodes;
+    private final BackgroundApiWrite writes;
+    private final LostMembers lostMembers = new LostMembers();
+    private final Rebalancer rebalancer = new Rebalancer();
+
+    private List<Decision> decisions = List.of();
+    private Optional<SetCondition> faultTolerance = Optional.empty();
+    private Instant nextChange = Instant.MAX;
+    private Set<String> reported = Set.of();
+
+    public PlacementReconciler(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcReconciler, KubernetesNodeEventSource kubernetesNodes, BackgroundApiWrite writes) {
+        this.env = env; this.setPods = setPods; this.pvcReconciler = pvcReconciler; this.kubernetesNodes = kubernetesNodes;
+        this.writes = writes;
+    }
+
+    public void reconcile(RedisReplicaSet set, ClusterView view, Phase phase) {
+        Map<String, Pod> pods = setPods.of(set).stream()
+                .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), Function.identity()));
+        MemberPvcs pvcs = pvcReconciler.of(set);
+        List<Member> members = pods.values().stream()
+                .map(pod -> PodMembers.of(pod, NodeVolumes.mountedBy(pod).flatMap(pvcs::named), kubernetesNodes::named))
+                .sorted(Comparator.comparing(Member::name))
+                .toList();
+        Function<Member, Pod> podOf = member -> Objects.requireNonNull(pods.get(member.name()));
+        FaultDomains domains = new FaultDomains(view, members, isMultiZone(members));
+        faultTolerance = Optional.of(domains.condition(set.getMetadata().getGeneration()));
+        decisions = lostMembers.decide(view, members, set.getSpec().nodeFailure());
+        recordFindings(set, phase);
+
+        nextChange = Instant.MAX;
+        List<Runnable> changes = new ArrayList<>();
+        for (Decision decision : decisions) {
+            switch (decision) {
+                case Decision.Wait wait -> wait.until().ifPresent(this::wakeAt);
+                case Decision.Replace replace ->
+                    changes.add(() -> replace(set, podOf.apply(replace.member()), replace));
+            }
+        }
+        for (Member member : members) {
+            member.pvc()
+                    .filter(pvc ->
+                            pvcs.named(pvc).filter(MemberPvcs::isReplaced).isPresent())
+                    .filter(_ -> hasReturned(podOf.apply(member), view))
+                    .ifPresent(pvc -> changes.add(() -> pvcReconciler.markReplaced(set, pvc, null)));
+        }
+        if (isIdle(view, phase) && domains.isConcentrated()) {
+            Pod any = podOf.apply(members.getFirst());
+            rebalancer
+                    .next(
+                            domains,
+                            destinations(any, view),
+                            PodSpread.coversZones(any),
+                            set.getSpec().nodeFailure())
+                    .ifPresent(move -> changes.add(() -> move(set, podOf.apply(move.member()), move)));
+        }
+        writes.runAll(set, changes);
+    }
+
+    private boolean isMultiZone(List<Member> members) {
+        return Stream.concat(
+                                members.stream().map(Member::zone),
+                                kubernetesNodes.all().stream().map(Host::zone))
+                        .flatMap(Optional::stream)
+                        .distinct()
+                        .limit(2)
+                        .count()
+                > 1;
+    }
+
+    /// Whether a pod on a lost Kubernetes node responds again before it was deleted. The replacement of its PVC is
+    /// then cancelled.
+    private static boolean hasReturned(Pod pod, ClusterView view) {
+        return !pod.isMarkedForDeletion()
+                && !MOVING.equals(pod.getMetadata().getLabels().get(Labels.REVISION))
+                && view.fresh(pod.getMetadata().getName()).isPresent();
+    }
+
+    private static boolean isIdle(ClusterView view, Phase phase) {
+        return phase == Phase.RUNNING
+                && view.record().unfinished().isEmpty()
+                && view.holders(view.record().config()) == view.intent().replicas()
+                && view.observed().nodes().stream()
+                        .allMatch(node -> node.isReady()
+                                && !node.deleting()
+                                && node.revision().equals(view.intent().revision()));
+    }
+
+    private List<Rebalancer.Destination> destinations(Pod pod, ClusterView view) {
+        Instant settledBefore = env.wallClock().instant().minus(MIN_HOST_READY_TIME);
+        Map<Boolean, List<Host>> bySettled = kubernetesNodes.all().stream()
+                .filter(host -> host.readySince().isPresent() && NodeConstraints.admit(pod.getSpec(), host))
+                .sorted(Comparator.comparing(Host::name))
+                .collect(Collectors.partitioningBy(
+                        host -> host.readySince().orElseThrow().isBefore(settledBefore)));
+        if (!bySettled.getOrDefault(false, List.of()).isEmpty()) {
+            wakeAt(view.now().plus(MIN_HOST_READY_TIME));
+        }
+        return bySettled.getOrDefault(true, List.of()).stream()
+                .map(host -> new Rebalancer.Destination(host.name(), host.zone()))
+                .toList();
+    }
+
+    private void wakeAt(Instant at) {
+        nextChange = at.isBefore(nextChange) ? at : nextChange;
+    }
+
+    /// Returns the status with the `FaultTolerant` condition, and with a note in `phaseReason` for each data node
+    /// on a lost Kubernetes node.
+    public RedisReplicaSetStatus describe(RedisReplicaSetStatus status) {
+        StatusBuilder builder = status.toBuilder()
+                .phaseReason(status.phaseReason()
+                        + decisions.stream()
+                                .map(decision -> "; " + decision.message())
+                                .collect(Collectors.joining()));
+        faultTolerance.ifPresent(builder::condition);
+        return builder.build();
+    }
+
+    /// Emits one Event for each new placement problem.
+    private void recordFindings(RedisReplicaSet set, Phase phase) {
+        Map<String, Reason> findings = new LinkedHashMap<>();
+        decisions.stream()
+                .filter(Decision.Wait.class::isInstance)
+                .forEach(wait -> findings.put(wait.message(), Reason.KUBERNETES_NODE_LOST));
+        faultTolerance
+                .filter(condition -> condition.reason().equals(Reason.VOTERS_CONCENTRATED.word()))
+                // Warn about co-located pods only in phase Running. The message lists them, so scaling would emit an
+                // Event at every step.
+                .filter(condition -> phase == Phase.RUNNING || reported.contains(condition.message()))
+                .ifPresent(condition -> findings.put(condition.message(), Reason.VOTERS_CONCENTRATED));
+        findings.forEach((message, reason) -> {
+            if (!reported.contains(message)) {
+                env.events().emit(SetReference.of(set), reason, message);
+            }
+        });
+        reported = findings.keySet();
+    }
+
+    /// Force-deletes a pod on a lost Kubernetes node. Its PVC is labelled as replaced first, because the new pod
+    /// may be created as soon as the old one is gone and must not mount that PVC.
+    private void replace(RedisReplicaSet set, Pod pod, Decision.Replace decision) {
+        Optional<String> pvc = decision.member().pvc();
+        pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.NODE_LOST));
+        setPods.forceDelete(pod);
+        record(
+                set,
+                pvc.isPresent() ? Reason.VOLUME_REPLACED : Reason.POD_REPLACED,
+                decision.member(),
+                decision.message() + pvc.map(PlacementReconciler::keeping).orElse(". Its pod is replaced"));
+    }
+
+    /// Marks a pod as outdated, so that the rolling update reschedules it. The pod is labelled before its PVC;
+    /// otherwise `hasReturned` would take it for a recovered pod and cancel the PVC's replacement.
+    private void move(RedisReplicaSet set, Pod pod, Rebalancer.Move move) {
+        setPods.markOutdated(pod, MOVING);
+        move.member()
+                .pvc()
+                .ifPresent(name ->
+                        pvcReconciler.markMovedFrom(set, name, pod.getSpec().getNodeName()));
+        Optional<String> pvc = move.member().pvc().filter(_ -> move.replacesVolume());
+        pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.MOVED));
+        record(
+                set,
+                Reason.REPLICA_MOVED,
+                move.member(),
+                move.member().name() + " is restarted to move it away from the other voters, since Kubernetes node "
+                        + move.to().host() + " is available"
+                        + pvc.map(PlacementReconciler::keeping).orElse(""));
+    }
+
+    private static String keeping(String pvc) {
+        return ". It is re-created on a new volume. PVC " + pvc + " is kept: delete it when it is no longer needed";
+    }
+
+    private void record(RedisReplicaSet set, Reason reason, Member member, String message) {
+        env.events().emit(SetReference.of(set), reason, message, Optional.of(member.name()));
+    }
+
+    /// Returns the next placement deadline or write retry, capped at `latest`.
+    public Instant nextReconcileAt(Instant latest) {
+        return writes.nextReconcileAt(nextChange.isBefore(latest) ? nextChange : latest);
+    }
+}

@@ -1,0 +1,118 @@
+package io.redisreplicaset.operator.reconcile.placement;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
+import io.redisreplicaset.operator.reconcile.informer.Host;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.placement.Member;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Reads from a pod, its PVC and its Kubernetes node where a member runs. Pure.
+public final class PodMembers {
+    /// The annotation that allows the operator to move a pod to another Kubernetes node. Set only at creation, so
+    /// that an operator upgrade moves no existing pod.
+    private static final String MOVABLE = RedisReplicaSet.GROUP + "/movable";
+
+    /// Set by the scheduler on a PVC whose StorageClass waits for the first consumer.
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+    /// Scheduler messages for a volume topology conflict, before and since Kubernetes 1.33.
+    private static final List<String> VOLUME_CONFLICTS =
+            List.of("volume node affinity conflict", "PersistentVolume's node affinity", "no available volume zone");
+
+    private static final String CORDONED = "were unschedulable";
+
+    private PodMembers() {}
+
+    public static Pod movable(Pod pod) {
+        return pod.edit()
+                .editMetadata()
+                .addToAnnotations(MOVABLE, "true")
+                .endMetadata()
+                .build();
+    }
+
+    /// @param hosts empty for a Kubernetes node that does not exist, or that the operator may not read
+    static Member of(Pod pod, Optional<PersistentVolumeClaim> pvc, Function<String, Optional<Host>> hosts) {
+        Optional<String> hostName = Optional.ofNullable(pod.getSpec().getNodeName());
+        Optional<Host> host = hostName.flatMap(hosts);
+        Optional<String> lostHost = hostName.isPresent()
+                ? hostName.filter(_ -> host.map(Host::isLost).orElseGet(() -> isMarkedByNodeController(pod)))
+                : pvc.filter(_ -> hasVolumeConflict(pod)).flatMap(claim -> lostHostOf(pod, claim, hosts));
+        return new Member(
+                pod.getMetadata().getName(),
+                pod.getMetadata().getUid(),
+                hostName,
+                SetHosts.zoneOf(pod, host),
+                NodeVolumes.mountedBy(pod),
+                lostHost,
+                mobility(pod, pvc));
+    }
+
+    /// Returns the lost Kubernetes node that an unschedulable pod's volume is tied to; a cordoned or full node is
+    /// not lost. If the volume's node cannot be looked up, it counts as lost unless the scheduler's message
+    /// mentions a cordoned node.
+    private static Optional<String> lostHostOf(
+            Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<Host>> hosts) {
+        Optional<String> selected =
+                Optional.ofNullable(pvc.getMetadata().getAnnotations().get(SELECTED_NODE));
+        boolean isLost = selected.flatMap(hosts).map(Host::isLost).orElseGet(() -> !schedulerSays(pod, CORDONED));
+        return Optional.of(selected.map(name -> "Kubernetes node " + name).orElse("a Kubernetes node or zone"))
+                .filter(_ -> isLost);
+    }
+
+    private static boolean hasVolumeConflict(Pod pod) {
+        return VOLUME_CONFLICTS.stream().anyMatch(words -> schedulerSays(pod, words));
+    }
+
+    private static boolean schedulerSays(Pod pod, String words) {
+        return condition(pod, "PodScheduled", "False")
+                .map(PodCondition::getMessage)
+                .filter(message -> message.contains(words))
+                .isPresent();
+    }
+
+    /// Detects a lost Kubernetes node from the pod alone. The node controller clears Ready but leaves ContainersReady
+    /// unchanged; five minutes later it evicts the pod.
+    private static boolean isMarkedByNodeController(Pod pod) {
+        boolean isMarkedNotReady = condition(pod, "ContainersReady", "True").isPresent()
+                && condition(pod, "Ready", "False")
+                        .filter(ready -> !"ReadinessGatesNotReady".equals(ready.getReason()))
+                        .isPresent();
+        return isMarkedNotReady
+                || condition(pod, "DisruptionTarget", "True")
+                        .filter(target -> "DeletionByTaintManager".equals(target.getReason()))
+                        .isPresent();
+    }
+
+    private static Optional<PodCondition> condition(Pod pod, String type, String status) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(present -> present.getConditions().stream())
+                .filter(condition -> type.equals(condition.getType()) && status.equals(condition.getStatus()))
+                .findFirst();
+    }
+
+    /// Returns whether the pod, and its volume, may be moved for rebalancing. A pod with inter-pod affinity is
+    /// never moved, because the user chose its placement.
+    private static Member.Mobility mobility(Pod pod, Optional<PersistentVolumeClaim> pvc) {
+        Affinity affinity = pod.getSpec().getAffinity();
+        if (!pod.getMetadata().getAnnotations().containsKey(MOVABLE)
+                || (affinity != null && affinity.getPodAffinity() != null)) {
+            return Member.Mobility.NONE;
+        }
+        if (pvc.filter(MemberPvcs::replacesLostVolume).isPresent()) {
+            return Member.Mobility.POD_AND_VOLUME;
+        }
+        boolean cameBack = pvc.map(claim -> claim.getMetadata().getAnnotations().get(MemberPvcs.MOVED_FROM))
+                .filter(host -> host.equals(pod.getSpec().getNodeName()))
+                .isPresent();
+        return cameBack ? Member.Mobility.NONE : Member.Mobility.POD;
+    }
+}

@@ -1,0 +1,96 @@
+package io.redisreplicaset.operator.reconcile.pod;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.resource.ConditionReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The pods of a set that were created by release 3b9a05b0, and the steps that upgrade them. Pure.
+///
+/// Their data nodes lack the challenge-response login, so neither this operator nor a current data node can connect to
+/// them, and a rolling update is impossible. While one is left the operator changes nothing but the status: the master
+/// Service still selects the old master by its label, and no new pod is started that could not join.
+public record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
+    public LegacyPods {
+        pods = List.copyOf(pods);
+    }
+
+    /// Returns empty if none of the set's pods is a legacy pod that can still run.
+    public static Optional<LegacyPods> among(RedisReplicaSet set, List<Pod> pods) {
+        List<Pod> legacy = pods.stream()
+                .filter(pod -> isLegacy(pod) && !PodNodes.hasEnded(pod))
+                .toList();
+        return legacy.isEmpty() ? Optional.empty() : Optional.of(new LegacyPods(set, legacy));
+    }
+
+    private static boolean isLegacy(Pod pod) {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> NodeContainer.NAME.equals(container.getName()))
+                .anyMatch(container -> container.getArgs().contains("--replicaset-id")
+                        && !container.getArgs().contains("--replicaset-password-file"));
+    }
+
+    /// Returns the upgrade instructions for the user.
+    ///
+    /// @param image the image of the replacement pods
+    public String instructions(String image) {
+        String problem = "The pods of this set are too old for a rolling update. They keep running, without failover. ";
+        if (!set.getSpec().persistence().enabled()) {
+            return problem + "The set has no volumes, so deleting its pods deletes its data. To keep the data, import"
+                    + " it into a new set with spec.source. To discard it, delete the set and create it again.";
+        }
+        // The master stops first, while its replicas can still receive its last writes.
+        String commands = Stream.of(names(LegacyPods::isMaster), names(pod -> !isMaster(pod)))
+                .filter(names -> !names.isEmpty())
+                .map(names -> "kubectl -n " + set.getMetadata().getNamespace() + " delete pod " + names)
+                .collect(Collectors.joining(" && "));
+        return problem + "Check that " + image + " is a current data node image (spec.image overrides it). Then restart"
+                + " the set, which keeps the data on its volumes: " + commands;
+    }
+
+    private static boolean isMaster(Pod pod) {
+        return NodeRole.MASTER.word().equals(pod.getMetadata().getLabels().get(Labels.ROLE));
+    }
+
+    private String names(Predicate<Pod> filter) {
+        return pods.stream()
+                .filter(filter)
+                .map(pod -> pod.getMetadata().getName())
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Returns the status with the phase `Blocked` and the manual upgrade instructions. Its failover fields are
+    /// unchanged.
+    public RedisReplicaSetStatus describe(RedisReplicaSetStatus status, String instructions, Instant now) {
+        long generation = set.getMetadata().getGeneration();
+        return status.toBuilder()
+                .observedGeneration(generation)
+                .phase(Phase.BLOCKED)
+                .phaseReason(instructions)
+                .condition(ConditionReport.accepted(now, generation))
+                .condition(ConditionReport.paused(false, now, generation))
+                .condition(new SetCondition(
+                        ConditionType.READY,
+                        ConditionStatus.FALSE,
+                        Reason.UPGRADE_REQUIRED.word(),
+                        instructions,
+                        now,
+                        generation))
+                .build();
+    }
+}

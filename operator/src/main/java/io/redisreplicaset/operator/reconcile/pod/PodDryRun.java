@@ -1,0 +1,39 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks with a server-side dry run whether the API server would admit a replacement pod.
+public final class PodDryRun {
+    private PodDryRun() {}
+
+    /// Returns the API server's error, or empty if it would admit the pod. No response counts as an error.
+    ///
+    /// @param outdated the pods that it may replace; each must free enough quota
+    public static Optional<String> refusal(KubernetesClient client, Pod pod, List<Pod> outdated) {
+        try {
+            client.resource(PodSecurityIds.fitted(client, pod))
+                    .dryRun()
+                    .fieldValidation(FieldValidateable.Validation.STRICT)
+                    .create();
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            // Accept a name conflict, or a quota error that deleting the old pod would resolve. The API server checks
+            // these last, so the pod has passed all other checks.
+            boolean lacksOnlyRoom = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
+                    || Optional.ofNullable(refused.getStatus())
+                            .map(Status::getMessage)
+                            .flatMap(ExceededQuota::in)
+                            .filter(quota -> outdated.stream().allMatch(quota::fitsWithout))
+                            .isPresent();
+            return lacksOnlyRoom ? Optional.empty() : Optional.of(ApiErrors.messageOf(refused));
+        }
+    }
+}

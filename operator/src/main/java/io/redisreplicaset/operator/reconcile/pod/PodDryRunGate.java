@@ -1,0 +1,121 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Blocks a rolling update until the next pod passes a server-side dry run, so that no pod is deleted whose replacement
+/// would be rejected.
+///
+/// Dry runs execute one at a time on a separate thread, because a hanging admission webhook must not delay a failover.
+/// Call [#run] and [#nextReconcileAt] only from the reconcile thread.
+public final class PodDryRunGate {
+    /// The retry interval for a rejected dry run: a policy may change, or a missing PriorityClass may be created.
+    static final Duration RETRY = Duration.ofSeconds(10);
+
+    /// How often a successful dry run is repeated: an update may await approval for days while policies change.
+    static final Duration RECHECK = Duration.ofMinutes(1);
+
+    /// The inputs for which a dry run's result is valid; it is repeated when they change.
+    ///
+    /// @param pods the UIDs of the existing pods, because each replacement may leave less quota for the next
+    public record Question(String revision, Set<String> pods) {}
+
+    private record Answer(Question question, Optional<String> refusal, Instant at) {}
+
+    private final InstantSource clock;
+    private final Executor executor;
+    private final Obstacles.Source outcome;
+    private final Runnable wake;
+    private volatile @Nullable Question question;
+    private volatile @Nullable Answer answer;
+    private volatile boolean isRunning;
+
+    /// @param outcome receives the start and the error of each dry run
+    /// @param wake called when a dry run finishes
+    public PodDryRunGate(InstantSource clock, Executor executor, Obstacles.Source outcome, Runnable wake) {
+        this.clock = clock;
+        this.executor = executor;
+        this.outcome = outcome;
+        this.wake = wake;
+    }
+
+    /// Clears the result once no pod is outdated, so that the next update gets a new dry run.
+    public void reset() {
+        question = null;
+        answer = null;
+        outcome.record(List.of());
+    }
+
+    /// Starts a dry run unless one is running or a recent result exists. Does not block.
+    ///
+    /// @param dryRun returns the reason if the pod is rejected; may be slow
+    public void run(Question present, Supplier<Optional<String>> dryRun) {
+        question = present;
+        if (isRunning) {
+            return;
+        }
+        boolean isAnswered = answered()
+                .filter(known ->
+                        clock.instant().isBefore(known.at().plus(known.refusal().isEmpty() ? RECHECK : RETRY)))
+                .isPresent();
+        if (!isAnswered) {
+            isRunning = true;
+            outcome.begin();
+            executor.execute(() -> executeDryRun(present, dryRun));
+        }
+    }
+
+    private void executeDryRun(Question asked, Supplier<Optional<String>> dryRun) {
+        try {
+            Optional<String> refusal = refusalBy(dryRun);
+            outcome.record(refusal.stream().toList());
+            answer = new Answer(asked, refusal, clock.instant());
+        } finally {
+            isRunning = false;
+        }
+        wake.run();
+    }
+
+    /// Converts an exception into a rejection: any failure blocks the update, so it must be reported.
+    private static Optional<String> refusalBy(Supplier<Optional<String>> dryRun) {
+        try {
+            return dryRun.get();
+        } catch (RuntimeException failed) {
+            return Optional.of("the pod dry run failed: " + PlainReason.of(failed));
+        }
+    }
+
+    /// Returns when a rejected dry run is retried, capped at `latest`.
+    public Instant nextReconcileAt(Instant latest) {
+        return answered()
+                .filter(known -> known.refusal().isPresent() && !isRunning)
+                .map(known -> known.at().plus(RETRY))
+                .filter(latest::isAfter)
+                .orElse(latest);
+    }
+
+    /// Returns the desired state, with rolling updates put on hold unless the next pod has passed its dry run.
+    /// Thread-safe.
+    public SetIntent applyTo(SetIntent intent) {
+        Optional<Hold> hold = answered()
+                .filter(known -> known.question().revision().equals(intent.revision()))
+                .map(known -> known.refusal().<Hold>map(Hold.Refused::new))
+                .orElse(Optional.of(new Hold.Undecided()));
+        return hold.map(why -> intent.with(intent.upkeep().withUpdateHeld(why))).orElse(intent);
+    }
+
+    private Optional<Answer> answered() {
+        return Optional.ofNullable(answer).filter(known -> known.question().equals(question));
+    }
+}

@@ -1,0 +1,166 @@
+package io.redisreplicaset.operator.reconcile.pod;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.RestoreContainer;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Explains why a pod is not running, in a message that is stable while the cause is. Pure.
+///
+/// The message is reported on the replica set, so that users need not inspect each pod.
+public final class PodFailureReason {
+    /// The kubelet's waiting reasons for a container that is starting normally.
+    private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
+
+    /// A process killed by a signal exits with 128 plus the signal number.
+    private static final int SIGNAL_EXIT_BASE = 128;
+
+    private static final String CRASHES = "CrashLoopBackOff";
+
+    private static final String SCHEDULING_REMEDY =
+            "Add capacity, or change the set's resources, placement or StorageClass";
+
+    private PodFailureReason() {}
+
+    /// Whether the container is still being created, with no error from the kubelet.
+    static boolean isBeingCreated(ContainerStatus container) {
+        return Optional.ofNullable(container.getState())
+                .map(ContainerState::getWaiting)
+                .map(ContainerStateWaiting::getReason)
+                .filter(STARTING_REASONS::contains)
+                .isPresent();
+    }
+
+    public static Optional<NodeFailure> of(Pod pod) {
+        PodStatus status = pod.getStatus();
+        if (status == null || pod.getMetadata().getDeletionTimestamp() != null) {
+            return Optional.empty();
+        }
+        String name = pod.getMetadata().getName();
+        return unscheduled(status)
+                .or(() -> restoreFailure(status))
+                .or(() -> node(status).flatMap(PodFailureReason::notRunning))
+                .or(() -> node(status)
+                        .filter(node -> Boolean.FALSE.equals(node.getStarted()))
+                        .flatMap(PodFailureReason::lastRefusal))
+                .or(() -> ofOthers(status))
+                .map(why -> new NodeFailure(name + " " + why.sentence(), why.isRefusal()));
+    }
+
+    private static Optional<NodeFailure> unscheduled(PodStatus status) {
+        return status.getConditions().stream()
+                .filter(condition ->
+                        "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
+                .map(PodCondition::getMessage)
+                .map(message ->
+                        new NodeFailure("cannot be scheduled: " + sentence(message) + " " + SCHEDULING_REMEDY, false))
+                .findFirst();
+    }
+
+    /// Reports a failure of the restore init container, which counts like a failure of the data node itself.
+    private static Optional<NodeFailure> restoreFailure(PodStatus status) {
+        return status.getInitContainerStatuses().stream()
+                .filter(container -> RestoreContainer.isRestore(container) && !isDone(container))
+                .flatMap(container -> notRunning(container).or(() -> lastRefusal(container)).stream())
+                .map(why -> new NodeFailure("cannot restore the backup: it " + why.sentence(), why.isRefusal()))
+                .findFirst();
+    }
+
+    private static Optional<ContainerStatus> node(PodStatus status) {
+        return status.getContainerStatuses().stream()
+                .filter(container -> NodeContainer.NAME.equals(container.getName()))
+                .findFirst();
+    }
+
+    /// Reports a failing sidecar or init container from `spec.podTemplate`. Unlike an error exit of the data node,
+    /// this is never taken as a sign of invalid Redis settings.
+    private static Optional<NodeFailure> ofOthers(PodStatus status) {
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container))
+                .flatMap(container -> notRunning(container)
+                        .map(why -> new NodeFailure(
+                                "has a container " + container.getName() + " that " + why.sentence(), false))
+                        .stream())
+                .findFirst();
+    }
+
+    private static boolean isDone(ContainerStatus container) {
+        return Optional.ofNullable(container.getState())
+                .map(ContainerState::getTerminated)
+                .filter(ended -> ended.getExitCode() == 0)
+                .isPresent();
+    }
+
+    private static Optional<NodeFailure> notRunning(ContainerStatus container) {
+        ContainerState state = container.getState();
+        ContainerStateTerminated ended = state == null ? null : state.getTerminated();
+        if (ended != null) {
+            return Optional.of(ended(ended));
+        }
+        ContainerStateWaiting waiting = state == null ? null : state.getWaiting();
+        if (waiting == null || waiting.getReason() == null || STARTING_REASONS.contains(waiting.getReason())) {
+            return Optional.empty();
+        }
+        ContainerState last = container.getLastState();
+        ContainerStateTerminated before = last == null ? null : last.getTerminated();
+        return Optional.of(
+                waiting.getReason().equals(CRASHES) && before != null
+                        ? ended(before)
+                        : new NodeFailure(
+                                "cannot be started: " + waiting.getReason() + lastLine(waiting.getMessage())
+                                        + remedy(waiting.getReason()),
+                                false));
+    }
+
+    /// Returns the previous error exit. A crash-looping container runs briefly at each restart, which must not clear
+    /// the error.
+    private static Optional<NodeFailure> lastRefusal(ContainerStatus container) {
+        return Optional.ofNullable(container.getLastState())
+                .map(ContainerState::getTerminated)
+                .map(PodFailureReason::ended)
+                .filter(NodeFailure::isRefusal);
+    }
+
+    private static String remedy(String waitingReason) {
+        return switch (waitingReason) {
+            case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName" ->
+                ". Check the image's name and spec.podTemplate.imagePullSecrets";
+            case "CreateContainerConfigError" -> ". Create what is missing, or correct spec.podTemplate";
+            default -> "";
+        };
+    }
+
+    private static String sentence(@Nullable String message) {
+        String text = Objects.toString(message, "no reason given");
+        return text.endsWith(".") ? text : text + ".";
+    }
+
+    /// Describes a terminated container. Its last output explains an exit but not a kill, so it is omitted after a
+    /// signal.
+    private static NodeFailure ended(ContainerStateTerminated ended) {
+        String reason = ended.getReason() == null || ended.getReason().equals("Error") ? "" : ", " + ended.getReason();
+        int code = ended.getExitCode();
+        String remedy = "OOMKilled".equals(ended.getReason()) ? ". Raise its memory limit" : "";
+        return code > SIGNAL_EXIT_BASE
+                ? new NodeFailure("was killed by signal " + (code - SIGNAL_EXIT_BASE) + reason + remedy, false)
+                : new NodeFailure("exited with code " + code + reason + lastLine(ended.getMessage()), code != 0);
+    }
+
+    /// Returns the last line of the message, which the kubelet fills with the tail of the log.
+    private static String lastLine(@Nullable String message) {
+        return message == null || message.isBlank()
+                ? ""
+                : ": " + message.strip().lines().toList().getLast();
+    }
+}

@@ -1,0 +1,120 @@
+package io.redisreplicaset.operator.reconcile.pod;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.coordinator.RuntimeNode;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.topology.model.Address;
+import java.util.Map;
+import java.util.Optional;
+
+/// Converts a pod to the coordinator's model of a data node. Pure.
+public final class PodNodes {
+    private static final String READY = "Ready";
+    private static final String TRUE = "True";
+
+    private PodNodes() {}
+
+    /// Whether the pod belongs to this set, by name and controller UID. Excludes leftovers of a deleted set with the
+    /// same name.
+    static boolean isNodeOf(String setName, String setUid, Pod pod) {
+        return Names.ordinal(setName, pod.getMetadata().getName()).isPresent() && isControlledBy(setUid, pod);
+    }
+
+    private static boolean isControlledBy(String setUid, Pod pod) {
+        for (OwnerReference owner : pod.getMetadata().getOwnerReferences()) {
+            if (Boolean.TRUE.equals(owner.getController()) && setUid.equals(owner.getUid())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Converts a pod to the failover logic's view of a data node. A failing sidecar makes only an already updated
+    /// replica unready, which halts the rolling update that broke it. On other pods it is ignored, so that it
+    /// neither makes a master look down nor blocks the update that fixes it.
+    ///
+    /// @param revision the desired pod revision
+    public static RuntimeNode node(Pod pod, String revision) {
+        boolean heedsSidecars = label(pod, Labels.REVISION).equals(Optional.of(revision))
+                && !label(pod, Labels.ROLE).equals(Optional.of(NodeRole.MASTER.word()));
+        return new RuntimeNode(
+                pod.getMetadata().getName(),
+                address(pod),
+                pod.getMetadata().getDeletionTimestamp() != null,
+                isReady(pod) || (!heedsSidecars && lacksOnlySidecars(pod)),
+                incarnation(pod),
+                label(pod, Labels.REVISION).orElse(""),
+                label(pod, Labels.ROLE).flatMap(NodeRole::of),
+                PodFailureReason.of(pod));
+    }
+
+    /// Whether the pod is in a terminal phase despite its restart policy, as after an eviction or node shutdown.
+    static boolean hasEnded(Pod pod) {
+        String phase = phase(pod);
+        return phase.equals("Failed") || phase.equals("Succeeded");
+    }
+
+    public static Optional<Address> address(Pod pod) {
+        PodStatus status = pod.getStatus();
+        // A terminated pod's IP may already belong to another pod.
+        return status == null || status.getPodIP() == null || status.getPodIP().isEmpty() || hasEnded(pod)
+                ? Optional.empty()
+                : Optional.of(new Address(status.getPodIP(), NodePorts.REDIS));
+    }
+
+    /// The Ready condition covers both the readiness probe and the Kubernetes node: the node controller clears it on
+    /// all pods of an unreachable node.
+    private static boolean isReady(Pod pod) {
+        PodStatus status = pod.getStatus();
+        return status != null
+                && !hasEnded(pod)
+                && status.getConditions().stream()
+                        .anyMatch(condition -> READY.equals(condition.getType()) && TRUE.equals(condition.getStatus()));
+    }
+
+    /// Whether the pod is unready only because of a sidecar. Only the kubelet, not the node controller, sets the reason
+    /// ContainersNotReady.
+    private static boolean lacksOnlySidecars(Pod pod) {
+        return !hasEnded(pod)
+                && container(pod)
+                        .filter(node -> Boolean.TRUE.equals(node.getReady()))
+                        .isPresent()
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition -> READY.equals(condition.getType())
+                                && "ContainersNotReady".equals(condition.getReason()));
+    }
+
+    /// Returns an ID that changes whenever the pod is re-created or its data node container restarts.
+    private static String incarnation(Pod pod) {
+        String container = container(pod)
+                .map(status -> status.getContainerID() == null ? "" : status.getContainerID())
+                .orElse("");
+        return pod.getMetadata().getUid() + "/" + container;
+    }
+
+    private static Optional<ContainerStatus> container(Pod pod) {
+        PodStatus status = pod.getStatus();
+        return status == null
+                ? Optional.empty()
+                : status.getContainerStatuses().stream()
+                        .filter(container -> NodeContainer.NAME.equals(container.getName()))
+                        .findFirst();
+    }
+
+    private static String phase(Pod pod) {
+        PodStatus status = pod.getStatus();
+        return status == null || status.getPhase() == null ? "" : status.getPhase();
+    }
+
+    private static Optional<String> label(Pod pod, String name) {
+        Map<String, String> labels = pod.getMetadata().getLabels();
+        return labels == null ? Optional.empty() : Optional.ofNullable(labels.get(name));
+    }
+}

@@ -1,0 +1,191 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodePods;
+import io.redisreplicaset.operator.desired.PodDifference;
+import io.redisreplicaset.operator.desired.PodResize;
+import io.redisreplicaset.operator.desired.RestartRequest;
+import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Pod changes that bypass the failover state machine because they change no role and lose no data: user labels,
+/// in-place resizes, and removal of dead pods.
+public final class PodReconciler {
+    /// How long after its grace period a terminating pod on an unresponsive Kubernetes node is force-deleted.
+    static final Duration LOST_AFTER = Duration.ofSeconds(30);
+
+    /// The revision label of a pod that must be replaced because it cannot be resized in place.
+    private static final String NOT_RESIZED = "not-resized";
+
+    /// The revision of a pod that has to be replaced because of a [RestartRequest].
+    private static final String RESTARTING = "restarting";
+
+    private final SetPods pods;
+    private final SetEvents events;
+    private final InstantSource wallClock;
+
+    public PodReconciler(SetPods pods, SetEvents events, InstantSource wallClock) {
+        this.pods = pods;
+        this.events = events;
+        this.wallClock = wallClock;
+    }
+
+    /// @param image the data node image
+    /// @param tls the TLS setup for new pods
+    /// @param troubles the pod failures already reported, by pod UID; updated in place
+    /// @return an error message for each pod update that the API server rejected
+    public List<String> reconcile(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
+        // Process the master last. Pods may be marked outdated here, and if the master were briefly the only such pod,
+        // the rolling update would restart it first.
+        List<Pod> present = pods.of(set).stream()
+                .sorted(Comparator.comparing(pod ->
+                        pod.getMetadata().getName().equals(set.getStatus().master())))
+                .toList();
+        reportFailures(set, present, troubles);
+        List<String> refusals = new ArrayList<>();
+        for (Pod pod : present) {
+            try {
+                reconcile(set, image, tls, pod);
+            } catch (KubernetesClientException refused) {
+                refusals.add("Pod " + pod.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
+            }
+        }
+        return refusals.stream().sorted().toList();
+    }
+
+    private void reconcile(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
+        if (isLost(set, pod)) {
+            reportRemoval(set, pod, "it is stuck terminating, and has no volume that the old process could still write to");
+            pods.forceDelete(pod);
+        } else if (PodNodes.hasEnded(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
+            reportRemoval(set, pod, "it has terminated: " + why(pod));
+            pods.forceDelete(pod);
+        } else if (pod.getMetadata().getDeletionTimestamp() == null) {
+            adjust(set, image, tls, pod);
+        }
+    }
+
+    private void reportFailures(RedisReplicaSet set, List<Pod> present, Map<String, String> troubles) {
+        Map<String, String> now = new HashMap<>();
+        for (Pod pod : present) {
+            PodFailureReason.of(pod).map(NodeFailure::sentence).ifPresent(trouble -> {
+                String uid = pod.getMetadata().getUid();
+                now.put(uid, trouble);
+                if (!trouble.equals(troubles.get(uid))) {
+                    String node = pod.getMetadata().getName();
+                    events.emit(SetReference.of(set), Reason.NODE_FAILED, trouble, Optional.of(node));
+                }
+            });
+        }
+        troubles.clear();
+        troubles.putAll(now);
+    }
+
+    private void adjust(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
+        String name = set.getMetadata().getName();
+        int ordinal = Names.ordinal(name, pod.getMetadata().getName()).orElseThrow();
+        Pod wanted = NodePods.pod(set, ordinal, NodeRole.JOINING, image, tls);
+        // Do not enforce the role and reachable labels: they follow the data node's state, and a pod may lack them on
+        // purpose.
+        wanted.getMetadata().getLabels().keySet().removeAll(Set.of(Labels.ROLE, Labels.REACHABLE));
+        if (RestartRequest.isDue(set, pod)) {
+            markForRestart(wanted, pod);
+            return;
+        }
+        switch (PodResize.between(wanted, pod, wallClock.instant())) {
+            case PodResize.None _ -> relabel(wanted, pod);
+            case PodResize.Impossible(String why) -> deferToRollingUpdate(set, pod, why, wanted);
+            case PodResize.InPlace(var resources, String revision) ->
+                pods.resize(pod, resources)
+                        .ifPresentOrElse(
+                                why -> deferToRollingUpdate(set, pod, why, wanted),
+                                () -> noteResized(set, pod, revision));
+        }
+    }
+
+    /// Changes the pod's revision label, so that the rolling update replaces it even if the user removes the
+    /// restart annotation meanwhile.
+    private void markForRestart(Pod wanted, Pod pod) {
+        boolean isReplacedAnyway = PodDifference.between(wanted, pod) instanceof PodDifference.Replace
+                && !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION);
+        if (!isReplacedAnyway) {
+            pods.markOutdated(pod, RESTARTING);
+        }
+    }
+
+    private void noteResized(RedisReplicaSet set, Pod pod, String revision) {
+        pods.relabel(pod, Map.of(Labels.REVISION, revision), Map.of());
+        String node = pod.getMetadata().getName();
+        events.emit(SetReference.of(set), Reason.NODE_RESIZED, node + " is resized in place", Optional.of(node));
+    }
+
+    private void deferToRollingUpdate(RedisReplicaSet set, Pod pod, String why, Pod wanted) {
+        // Overwrite the revision label only if the pod does not already look outdated. A pod that was never resized
+        // keeps its label, so it needs no restart if the user reverts the change.
+        boolean isOutdated = PodDifference.between(wanted, pod) instanceof PodDifference.Replace;
+        Map<String, @Nullable String> labels = new HashMap<>();
+        if (!isOutdated) {
+            labels.put(Labels.REVISION, NOT_RESIZED);
+        }
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        annotations.put(PodResize.BASE_REVISION, null);
+        pods.relabel(pod, labels, annotations);
+        String node = pod.getMetadata().getName();
+        events.emit(
+                SetReference.of(set),
+                Reason.RESTART_REQUIRED,
+                "spec.resources: " + node + " cannot be resized in place: " + why,
+                Optional.of(node));
+    }
+
+    private void relabel(Pod wanted, Pod pod) {
+        switch (PodDifference.between(wanted, pod)) {
+            case PodDifference.None _, PodDifference.Replace _ -> {}
+            case PodDifference.Relabel(var labels, var annotations) -> pods.relabel(pod, labels, annotations);
+        }
+    }
+
+    /// Whether a pod is stuck terminating, with no kubelet to confirm its end. Always false with a volume, to which the
+    /// process may still write.
+    private boolean isLost(RedisReplicaSet set, Pod pod) {
+        String deadline = pod.getMetadata().getDeletionTimestamp();
+        return deadline != null
+                && !set.getSpec().persistence().enabled()
+                && Instant.parse(deadline).plus(LOST_AFTER).isBefore(wallClock.instant());
+    }
+
+    private static String why(Pod pod) {
+        String reason = pod.getStatus().getReason();
+        String message = pod.getStatus().getMessage();
+        return (reason == null ? pod.getStatus().getPhase() : reason) + (message == null ? "" : ", " + message);
+    }
+
+    private void reportRemoval(RedisReplicaSet set, Pod pod, String why) {
+        String node = pod.getMetadata().getName();
+        events.emit(
+                SetReference.of(set),
+                Reason.NODE_DELETED,
+                "Removing the pod of " + node + ": " + why,
+                Optional.of(node));
+    }
+}

@@ -1,0 +1,175 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
+import io.redisreplicaset.operator.reconcile.informer.PodEventSource;
+
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.PodResize;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reads pods from the informer cache and writes them to the API server. Writes are visible to reads immediately.
+public final class SetPods {
+    private final KubernetesClient client;
+    private final PodEventSource cache;
+    private final PodWriteCache overlay;
+    private final OperatorMetrics metrics;
+
+    public SetPods(KubernetesClient client, PodEventSource cache, PodWriteCache overlay, OperatorMetrics metrics) {
+        this.client = client;
+        this.cache = cache;
+        this.overlay = overlay;
+        this.metrics = metrics;
+    }
+
+    public List<Pod> of(RedisReplicaSet set) {
+        String name = set.getMetadata().getName();
+        String uid = set.getMetadata().getUid();
+        return labelled(set).stream()
+                .filter(pod -> PodNodes.isNodeOf(name, uid, pod))
+                .toList();
+    }
+
+    /// All pods with the set's labels, whatever their owner.
+    public List<Pod> labelled(RedisReplicaSet set) {
+        List<Pod> cached = List.copyOf(cache.getSecondaryResources(set));
+        return overlay.over(
+                cached, set.getMetadata().getNamespace(), set.getMetadata().getName());
+    }
+
+    public Optional<Pod> of(RedisReplicaSet set, String node) {
+        return of(set).stream()
+                .filter(pod -> pod.getMetadata().getName().equals(node))
+                .findFirst();
+    }
+
+    /// Creates the pod unless it already exists.
+    ///
+    /// @throws IllegalStateException if a pod with this name has another owner
+    public void create(Pod pod) {
+        try {
+            Pod created = client.resource(PodSecurityIds.fitted(client, pod)).create();
+            metrics.wrote("pod");
+            overlay.wrote(created);
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            Pod present = client.resource(pod).get();
+            if (present != null && !present.isMarkedForDeletion()) {
+                String setUid =
+                        pod.getMetadata().getOwnerReferences().getFirst().getUid();
+                if (!present.hasOwnerReferenceFor(setUid)) {
+                    throw new IllegalStateException(
+                            "Pod " + pod.getMetadata().getName() + " already exists and is not owned by this set", refused);
+                }
+            }
+        }
+    }
+
+    /// Patches the pod's labels and annotations; a null value removes the key. Does nothing if the pod was deleted or
+    /// re-created.
+    public void relabel(Pod pod, Map<String, @Nullable String> labels, Map<String, @Nullable String> annotations) {
+        patchMetadata(pod, Map.of("labels", labels, "annotations", annotations));
+    }
+
+    /// Gives the pod a revision that no spec has, so that the rolling update replaces it.
+    public void markOutdated(Pod pod, String revision) {
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        // Remove the annotation that allows an in-place resize, which would label the pod as up to date again.
+        annotations.put(PodResize.BASE_REVISION, null);
+        relabel(pod, Map.of(Labels.REVISION, revision), annotations);
+    }
+
+    public void setOwners(Pod pod, List<OwnerReference> owners) {
+        patchMetadata(pod, Map.of("ownerReferences", owners));
+    }
+
+    private void patchMetadata(Pod pod, Map<String, ?> fields) {
+        Map<String, Object> metadata = new LinkedHashMap<>(fields);
+        // Include the UID, so that the API server rejects the patch if the pod was re-created under the same name.
+        metadata.put("uid", pod.getMetadata().getUid());
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        try {
+            Pod patched = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            metrics.wrote("pod");
+            overlay.wrote(patched);
+        } catch (KubernetesClientException refused) {
+            if (!isGone(refused)) {
+                throw refused;
+            }
+        }
+    }
+
+    /// Resizes the data node's container in place; the kubelet applies the change.
+    ///
+    /// @return the API server's error, as on Kubernetes before 1.33; empty on success
+    Optional<String> resize(Pod pod, ResourceRequirements resources) {
+        Map<String, Object> container = Map.of("name", NodeContainer.NAME, "resources", resources);
+        // Include the UID, so that the API server rejects the resize if the pod was re-created under the same name.
+        Map<String, Object> metadata = Map.of("uid", pod.getMetadata().getUid());
+        Map<String, Object> spec = Map.of("containers", List.of(container));
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata, "spec", spec));
+        try {
+            overlay.wrote(client.resource(pod)
+                    .subresource("resize")
+                    .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
+            metrics.wrote("pod");
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            return Optional.of(PlainReason.of(refused));
+        }
+    }
+
+    /// Deletes the pod gracefully, conditional on its UID.
+    public void delete(Pod pod) {
+        delete(pod, new DeleteOptionsBuilder());
+    }
+
+    /// Force-deletes the pod, conditional on its UID. Its process may still be running.
+    public void forceDelete(Pod pod) {
+        delete(pod, new DeleteOptionsBuilder().withGracePeriodSeconds(0L));
+    }
+
+    private void delete(Pod pod, DeleteOptionsBuilder options) {
+        DeleteOptions condition = options.withNewPreconditions()
+                .withUid(pod.getMetadata().getUid())
+                .endPreconditions()
+                .build();
+        String path = "/api/v1/namespaces/" + pod.getMetadata().getNamespace() + "/pods/"
+                + pod.getMetadata().getName();
+        try {
+            String left = client.raw(path, "DELETE", condition);
+            metrics.wrote("pod");
+            if (left != null) {
+                overlay.wrote(client.getKubernetesSerialization().unmarshal(left, Pod.class));
+            }
+        } catch (KubernetesClientException refused) {
+            if (!isGone(refused)) {
+                throw refused;
+            }
+        }
+    }
+
+    private static boolean isGone(KubernetesClientException refused) {
+        return refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                || refused.getCode() == HttpURLConnection.HTTP_CONFLICT;
+    }
+}

@@ -1,0 +1,17 @@
+/// Reconciles a replica set's pods.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [LegacyPods] | pods that are too old for a rolling update, and the upgrade steps in the status |
+/// | [SetPods] | reads and writes pods |
+/// | [PodNodes], [PodFailureReason] | maps a pod to a data node; why it is not running |
+/// | [StuckPods] | why a pod does not start or terminate |
+/// | [ReachabilityReconciler] | removes unreachable data nodes from the Services |
+/// | [PodDryRunGate], [PodDryRun] | blocks an update until the next pod passes a dry run; the dry run |
+/// | `ExceededQuota` | whether a new pod fits the ResourceQuota once the old pod is gone |
+/// | [PodSecurityIds] | omits user and group IDs if the cluster assigns them |
+/// | [PodReconciler] | pod changes that bypass the failover state machine |
+@NullMarked
+package io.redisreplicaset.operator.reconcile.pod;
+
+import org.jspecify.annotations.NullMarked;

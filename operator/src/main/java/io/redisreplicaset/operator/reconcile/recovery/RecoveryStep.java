@@ -1,0 +1,69 @@
+package io.redisreplicaset.operator.reconcile.recovery;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.StatusBuilder;
+import io.redisreplicaset.operator.resource.ConditionReport;
+import java.time.Instant;
+
+/// Whether a reconcile may continue after [SetRecovery#advance].
+public sealed interface RecoveryStep {
+    record Proceed() implements RecoveryStep {}
+
+    /// The set's annotations were changed, and it must be read again before a pod is created.
+    record Reread() implements RecoveryStep {}
+
+    /// The reconcile stops until it is clear which data the set starts with: no pod is created, and no command is
+    /// sent to a data node.
+    sealed interface Hold extends RecoveryStep {
+        String why();
+
+        Phase phase();
+
+        /// Returns the status with the reason for waiting. Sets Ready and MasterAvailable to false, because a
+        /// status restored from a backup may still show them as true.
+        default RedisReplicaSetStatus describe(RedisReplicaSetStatus status, long generation, Instant now) {
+            String reason = "Recovering";
+            StatusBuilder held = status.toBuilder()
+                    .observedGeneration(generation)
+                    .phase(phase())
+                    .phaseReason(why())
+                    .condition(ConditionReport.accepted(now, generation))
+                    .condition(ConditionReport.paused(false, now, generation))
+                    .condition(new SetCondition(
+                            ConditionType.READY, ConditionStatus.FALSE, reason, why(), now, generation))
+                    .condition(new SetCondition(
+                            ConditionType.MASTER_AVAILABLE, ConditionStatus.FALSE, reason, why(), now, generation));
+            return phase() == Phase.BLOCKED
+                    ? held.condition(new SetCondition(
+                                    ConditionType.DATA_LOSS_RISK,
+                                    ConditionStatus.TRUE,
+                                    Reason.DATA_LOSS_RISK.word(),
+                                    why(),
+                                    now,
+                                    generation))
+                            .build()
+                    : held.withoutCondition(ConditionType.DATA_LOSS_RISK).build();
+        }
+    }
+
+    /// A temporary hold that resolves without user action.
+    record Wait(String why) implements Hold {
+        @Override
+        public Phase phase() {
+            return Phase.CREATING;
+        }
+    }
+
+    /// The user has to choose which data the set starts with.
+    record Blocked(String why) implements Hold {
+        @Override
+        public Phase phase() {
+            return Phase.BLOCKED;
+        }
+    }
+}

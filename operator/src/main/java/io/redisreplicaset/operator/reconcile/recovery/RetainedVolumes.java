@@ -1,0 +1,157 @@
+package io.redisreplicaset.operator.reconcile.recovery;
+import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.resource.IntentReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// What a set that has not yet held an election does with the PVCs or pods left by an earlier set of the same name.
+/// Pure.
+///
+/// A persistent set with any trace of a predecessor never starts empty automatically. This class checks that the PVCs
+/// exist; the first election checks that they hold data.
+sealed interface RetainedVolumes {
+    /// There is nothing to adopt: the set keeps its current identity.
+    record Nothing() implements RetainedVolumes {}
+
+    /// The set adopts the existing PVCs and their set ID.
+    record Volumes(String setId) implements RetainedVolumes {}
+
+    /// The set has no volumes, and adopts the running pods and their set ID.
+    record Pods(String setId) implements RetainedVolumes {}
+
+    /// There are no PVCs, and the set starts from this VolumeSnapshot.
+    record Snapshot(String name) implements RetainedVolumes {}
+
+    /// The set's ID annotation refers to an earlier set whose PVCs are all gone. It is removed, because the user
+    /// has chosen to start from a backup, from a VolumeSnapshot or empty.
+    record StaleIdentity() implements RetainedVolumes {}
+
+    /// These PVCs are owned by a deleted set of the same name. The new set waits until Kubernetes has
+    /// garbage-collected them.
+    record Garbage(List<String> pvcs) implements RetainedVolumes {}
+
+    /// The existing PVCs or pods belong to more than one replica set.
+    record Mixed(Set<String> setIds) implements RetainedVolumes {
+        public Mixed {
+            setIds = Set.copyOf(setIds);
+        }
+    }
+
+    /// The data of the earlier set is missing or incomplete.
+    record Blocked(String why) implements RetainedVolumes {}
+
+    /// @param hasOrphanedSecrets the Secrets of an earlier set were restored or left behind
+    static RetainedVolumes of(StoredData data, boolean hasOrphanedSecrets) {
+        RedisReplicaSet set = data.set();
+        if (set.getStatus().epoch() > 0 || set.restoresVolumeSnapshot()) {
+            return new Nothing();
+        }
+        if (!set.getSpec().persistence().enabled()) {
+            return ofPods(data);
+        }
+        if (!data.garbage().isEmpty()) {
+            return new Garbage(names(data.garbage()));
+        }
+        return SetIdentity.on(set)
+                .map(recorded -> ofRecordedIdentity(data, recorded))
+                .orElseGet(() -> ofVolumes(data, hasOrphanedSecrets));
+    }
+
+    private static RetainedVolumes ofPods(StoredData data) {
+        Set<String> ids = data.podIds();
+        if (ids.size() > 1) {
+            return new Mixed(ids);
+        }
+        return ids.stream()
+                .filter(id -> !id.equals(SetIdentity.of(data.set())))
+                .<RetainedVolumes>map(Pods::new)
+                .findFirst()
+                .orElseGet(Nothing::new);
+    }
+
+    private static RetainedVolumes ofRecordedIdentity(StoredData data, String recorded) {
+        if (data.memberPvcs().stream()
+                .anyMatch(pvc -> SetIdentity.on(pvc).orElse(recorded).equals(recorded))) {
+            return new Nothing();
+        }
+        if (data.usablePvcs().isEmpty()) {
+            return hasOtherStart(data.set()) ? new StaleIdentity() : withoutPvcs();
+        }
+        return data.memberPvcs().isEmpty()
+                ? beyondReplicas(data)
+                : new Blocked("The annotation " + SetIdentity.ANNOTATION + " names the set " + recorded
+                        + ", but the PVCs " + list(data.memberPvcs())
+                        + " belong to another one. Remove the annotation to continue with their data.");
+    }
+
+    private static RetainedVolumes ofVolumes(StoredData data, boolean hasOrphanedSecrets) {
+        RedisReplicaSet set = data.set();
+        if (data.usablePvcs().isEmpty()) {
+            String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
+            if (snapshot != null) {
+                return new Snapshot(snapshot);
+            }
+            return hasOrphanedSecrets && !hasOtherStart(set) ? withoutPvcs() : new Nothing();
+        }
+        Set<String> ids = new TreeSet<>(StoredData.idsOn(data.usablePvcs()));
+        if (ids.isEmpty()) {
+            // The PVCs have lost their set ID annotation, so take the ID from the pods that mount them.
+            ids.addAll(data.podIds());
+        }
+        if (ids.size() > 1) {
+            return new Mixed(ids);
+        }
+        Optional<String> earlier = ids.stream()
+                .filter(id -> !id.equals(set.getMetadata().getUid()))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            return new Nothing();
+        }
+        if (data.memberPvcs().isEmpty()) {
+            return beyondReplicas(data);
+        }
+        if (set.getSpec().bootstrap() != null && data.pvcOf(0).isEmpty()) {
+            return new Blocked("spec.bootstrap names a backup, but an earlier set of this name left the PVCs "
+                    + list(data.usablePvcs()) + ", and not "
+                    + PvcName.first(set.getMetadata().getName(), 0)
+                    + ". Delete them to restore the backup, or remove spec.bootstrap to continue with their data.");
+        }
+        return new Volumes(earlier.get());
+    }
+
+    private static boolean hasOtherStart(RedisReplicaSet set) {
+        return set.getSpec().bootstrap() != null
+                || set.getSpec().persistence().fromVolumeSnapshot() != null
+                || AnnotationCommands.annotation(set, IntentReader.ALLOW_DATA_LOSS)
+                        .map(String::strip)
+                        .equals(Optional.of("0"));
+    }
+
+    private static Blocked withoutPvcs() {
+        return new Blocked("This set continues an earlier one, but none of its PVCs exists. Restore them, or create"
+                + " the set again with spec.bootstrap. To start empty, annotate it with "
+                + IntentReader.ALLOW_DATA_LOSS + "=0.");
+    }
+
+    private static Blocked beyondReplicas(StoredData data) {
+        return new Blocked("An earlier set of this name left the PVCs " + list(data.usablePvcs())
+                + ", which no data node would mount with replicas: "
+                + data.set().getSpec().replicas()
+                + ". Delete them to start without their data, or raise spec.replicas to continue with it.");
+    }
+
+    private static String list(List<PersistentVolumeClaim> pvcs) {
+        return String.join(", ", names(pvcs));
+    }
+
+    private static List<String> names(List<PersistentVolumeClaim> pvcs) {
+        return pvcs.stream().map(pvc -> pvc.getMetadata().getName()).sorted().toList();
+    }
+}

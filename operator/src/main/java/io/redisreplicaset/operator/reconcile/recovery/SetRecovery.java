@@ -1,0 +1,330 @@
+package io.redisreplicaset.operator.reconcile.recovery;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.desired.InternalPasswordFile;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.PruneProtection;
+import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Restores a set's ID and its ownership of its pods after a cluster restore, a `kubectl replace` or an orphaning
+/// delete.
+///
+/// The ID is stored with the data: on each PVC, and in each pod's arguments. The set's annotation only repeats it.
+/// Other orphaned objects are adopted by the classes that write them: `ChildObjects`, [MasterEndpointSlices] and
+/// [NamedSecrets].
+public final class SetRecovery {
+    /// The init container through which Velero's file system backup fills the volumes of a restored pod.
+    private static final String VELERO_RESTORE = "restore-wait";
+
+    private final OperatorEnvironment env; private final SetPods setPods; private final MasterEndpointSlices masterSlices;
+    private final KubernetesClient client;
+    private final SetEventSources sources;
+    private final NamedSecrets secrets;
+
+    public SetRecovery(OperatorEnvironment env, SetPods setPods, MasterEndpointSlices masterSlices, SetEventSources sources) {
+        this.env = env; this.setPods = setPods; this.masterSlices = masterSlices;
+        this.client = env.client();
+        this.sources = sources;
+        this.secrets = new NamedSecrets(client, env.metrics());
+    }
+
+    /// Returns the set with any lost operator annotations restored in memory. Reads only caches, so that a standby can
+    /// call it and no failover depends on a write.
+    ///
+    /// @param before the same set in the previous reconcile
+    public RedisReplicaSet withIdentity(RedisReplicaSet set, RedisReplicaSet before) {
+        if (SetIdentity.on(set).isPresent()) {
+            return set;
+        }
+        if (before.restoresVolumeSnapshot() && set.getStatus().master() == null) {
+            return withAnnotations(set, restoring(set, SetIdentity.of(before)));
+        }
+        if (set.getStatus().epoch() == 0) {
+            return set;
+        }
+        String identity = cached(set).identity();
+        return identity.equals(SetIdentity.of(set))
+                ? set
+                : withAnnotations(set, Map.of(SetIdentity.ANNOTATION, identity));
+    }
+
+    private static RedisReplicaSet withAnnotations(RedisReplicaSet set, Map<String, String> annotations) {
+        RedisReplicaSet copy = set.withSpec(set.getSpec(), set.getMetadata().getGeneration());
+        copy.setMetadata(set.getMetadata().edit().addToAnnotations(annotations).build());
+        return copy;
+    }
+
+    private static Map<String, String> restoring(RedisReplicaSet set, String setId) {
+        return Map.of(
+                SetIdentity.ANNOTATION,
+                setId,
+                RedisReplicaSet.RESTORING,
+                set.getMetadata().getUid());
+    }
+
+    /// Takes the next step in adopting existing PVCs and pods, and returns whether the reconcile may continue.
+    /// Makes no API request for a set that has already started and owns a pod.
+    ///
+    /// @throws IllegalStateException if the VolumeSnapshot cannot be used, or the set is being deleted
+    public RecoveryStep advance(RedisReplicaSet set) {
+        StoredData data = cached(set);
+        if (!setPods.of(set).isEmpty()
+                || (ownsAccount(set) && data.orphanedPods().isEmpty())) {
+            return inherit(data, OrphanedSecrets.none(set));
+        }
+        // Read PVCs and pods uncached: a restore creates them just before the set, so the caches may lag.
+        data = live(set);
+        OrphanedSecrets orphaned = OrphanedSecrets.read(secrets, set);
+        List<Pod> copies = data.orphanedPods().stream()
+                .filter(pod -> orphaned.areFromOtherNamespace() || InternalPasswordFile.isOfOtherNamespace(pod))
+                .toList();
+        if (!copies.isEmpty()) {
+            return deletePods(set, copies, "were copied from another namespace");
+        }
+        if (set.getStatus().epoch() > 0 && !data.identity().equals(SetIdentity.of(set))) {
+            annotate(set, Map.of(SetIdentity.ANNOTATION, data.identity()));
+            return new RecoveryStep.Reread();
+        }
+        RecoveryStep step = inherit(data, orphaned);
+        return step instanceof RecoveryStep.Proceed ? takeOver(data, orphaned) : step;
+    }
+
+    private boolean ownsAccount(RedisReplicaSet set) {
+        return sources.accounts
+                .get(new ResourceID(
+                        Names.account(set.getMetadata().getName()),
+                        set.getMetadata().getNamespace()))
+                .filter(account -> account.hasOwnerReferenceFor(set))
+                .isPresent();
+    }
+
+    private RecoveryStep inherit(StoredData data, OrphanedSecrets orphaned) {
+        RedisReplicaSet set = data.set();
+        return switch (RetainedVolumes.of(data, orphaned.holdInternalPassword())) {
+            case RetainedVolumes.Nothing _ -> new RecoveryStep.Proceed();
+            case RetainedVolumes.Blocked(String why) -> new RecoveryStep.Blocked(why);
+            case RetainedVolumes.Mixed(Set<String> setIds) ->
+                new RecoveryStep.Blocked("The PVCs or pods of this name belong to " + setIds.size() + " sets: "
+                        + new TreeSet<>(setIds) + ". Delete all but those of one set; a PVC names its set in the"
+                        + " annotation " + SetIdentity.ANNOTATION + ".");
+            case RetainedVolumes.Garbage(List<String> pvcs) ->
+                new RecoveryStep.Wait("Waiting for Kubernetes to delete the PVCs " + String.join(", ", pvcs)
+                        + ", which a deleted set of this name owns");
+            case RetainedVolumes.Volumes(String setId) -> {
+                annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
+                emit(
+                        set,
+                        Reason.VOLUMES_INHERITED,
+                        "Found the PVCs of an earlier set with this name: starting with their data");
+                yield new RecoveryStep.Reread();
+            }
+            case RetainedVolumes.Pods(String setId) -> {
+                annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
+                yield new RecoveryStep.Reread();
+            }
+            case RetainedVolumes.StaleIdentity _ -> {
+                List<Pod> own = setPods.of(set);
+                if (!own.isEmpty()) {
+                    yield deletePods(set, own, "have lost their PVCs");
+                }
+                annotate(set, Collections.singletonMap(SetIdentity.ANNOTATION, null));
+                yield new RecoveryStep.Reread();
+            }
+            case RetainedVolumes.Snapshot(String name) -> startFromSnapshot(data, name);
+        };
+    }
+
+    private RecoveryStep startFromSnapshot(StoredData data, String snapshot) {
+        RedisReplicaSet set = data.set();
+        // Wait until terminating PVCs are gone, or one would be mistaken for the PVC provisioned from the
+        // VolumeSnapshot.
+        Optional<PersistentVolumeClaim> terminating = data.pvcs().stream()
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .findFirst();
+        if (terminating.isPresent()) {
+            return new RecoveryStep.Wait("The restore waits until the PVC "
+                    + terminating.get().getMetadata().getName() + " is gone");
+        }
+        annotate(set, restoring(set, new SnapshotStore(client, set.getMetadata().getNamespace()).identityOn(snapshot)));
+        return new RecoveryStep.Reread();
+    }
+
+    /// Adopts the orphaned pods. If there are none, the set may be a restored clone, so it gets a new internal
+    /// password that keeps it from connecting to the original set.
+    private RecoveryStep takeOver(StoredData data, OrphanedSecrets orphaned) {
+        RedisReplicaSet set = data.set();
+        RedisReplicaSetSpec spec = set.getSpec();
+        List<Pod> strangers = data.orphanedPods().stream()
+                .filter(pod -> !runsIdentity(set, pod))
+                .toList();
+        if (!strangers.isEmpty() && spec.persistence().enabled()) {
+            return deletePods(set, strangers, "belong to another set");
+        }
+        // Adopt pods only after Velero has restored their volumes, because a rolling update may delete an adopted pod.
+        // If the set's Secrets were not restored, do not wait: the pods cannot start until the operator has adopted
+        // them and created the Secrets.
+        Optional<RecoveryStep> restoring =
+                awaitVelero(data.orphanedPods()).filter(_ -> orphaned.holdInternalPassword());
+        if (restoring.isPresent()) {
+            return restoring.get();
+        }
+        if (!data.memberPods().isEmpty()) {
+            adoptPods(data);
+        } else if (orphaned.holdInternalPassword()) {
+            orphaned.replaceInternalPassword(secrets);
+            // Warn that a restored set without volumes starts empty. If its status was restored too (epoch > 0), the
+            // next election reports the data loss instead.
+            if (!spec.persistence().enabled()
+                    && spec.bootstrap() == null
+                    && spec.source() == null
+                    && set.getStatus().epoch() == 0) {
+                emit(
+                        set,
+                        Reason.DATA_LOST,
+                        "This set was restored without running pods and has no volumes, so it starts empty");
+            }
+        }
+        return new RecoveryStep.Proceed();
+    }
+
+    private RecoveryStep deletePods(RedisReplicaSet set, List<Pod> pods, String why) {
+        Optional<RecoveryStep> restoring = awaitVelero(pods);
+        if (restoring.isPresent()) {
+            return restoring.get();
+        }
+        OwnerChecks.requireLive(client, set);
+        pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(setPods::delete);
+        return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to terminate: they " + why);
+    }
+
+    /// Returns a wait step while Velero is restoring the volumes of any of these pods. It writes the data through
+    /// the pod, so the pod must not be deleted yet.
+    private static Optional<RecoveryStep> awaitVelero(List<Pod> pods) {
+        List<Pod> filling = pods.stream().filter(SetRecovery::isBeingRestored).toList();
+        return filling.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RecoveryStep.Wait("Waiting for Velero to restore the volumes of " + names(filling)));
+    }
+
+    static boolean isBeingRestored(Pod pod) {
+        boolean hasFinished = pod.getStatus() != null
+                && pod.getStatus().getInitContainerStatuses().stream()
+                        .anyMatch(status ->
+                                VELERO_RESTORE.equals(status.getName()) && Boolean.TRUE.equals(status.getReady()));
+        return !hasFinished
+                && !pod.isMarkedForDeletion()
+                && pod.getSpec().getInitContainers().stream()
+                        .anyMatch(container -> VELERO_RESTORE.equals(container.getName()));
+    }
+
+    private static boolean runsIdentity(RedisReplicaSet set, Pod pod) {
+        return SetIdentity.runBy(pod).equals(Optional.of(SetIdentity.of(set)));
+    }
+
+    private void adoptPods(StoredData data) {
+        RedisReplicaSet set = data.set();
+        List<Pod> orphans = data.orphanedPods().stream()
+                .filter(pod -> runsIdentity(set, pod) && !InternalPasswordFile.isOfOtherNamespace(pod))
+                .toList();
+        if (!orphans.isEmpty()) {
+            OwnerChecks.requireLive(client, set);
+            orphans.forEach(pod -> setPods.setOwners(pod, Ownership.afterAdoption(set, pod)));
+            emit(set, Reason.PODS_ADOPTED, "Adopted the pods " + names(orphans) + ", which had no owner");
+        }
+    }
+
+    /// Restores the owner references and annotations that a running set or its objects have lost. No failover waits for
+    /// this.
+    ///
+    /// @param set as [#withIdentity] returned it
+    /// @param stored as the API server last returned it
+    public void repair(RedisReplicaSet set, RedisReplicaSet stored) {
+        StoredData data = cached(set);
+        adoptPods(data);
+        masterSlices.adopt(set);
+        if (SetIdentity.on(set).isPresent()
+                && SetIdentity.on(stored).isEmpty()
+                && set.getStatus().epoch() > 0) {
+            annotate(set, Map.of(SetIdentity.ANNOTATION, SetIdentity.of(set)));
+        }
+        data.pvcs().forEach(this::protect);
+    }
+
+    /// Adds the annotations that stop GitOps tools from pruning the PVC, keeping values that the user has set.
+    private void protect(PersistentVolumeClaim pvc) {
+        Map<String, String> missing = new HashMap<>(PruneProtection.ANNOTATIONS);
+        missing.keySet().removeAll(pvc.getMetadata().getAnnotations().keySet());
+        if (!missing.isEmpty() && !pvc.isMarkedForDeletion()) {
+            PersistentVolumeClaim patched = client.resource(pvc)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            json(Map.of("metadata", Map.of("annotations", missing))));
+            env.metrics().wrote("persistentvolumeclaim");
+            sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
+        }
+    }
+
+    private StoredData cached(RedisReplicaSet set) {
+        return new StoredData(
+                set, sources.claims.getSecondaryResources(set), setPods.labelled(set));
+    }
+
+    private StoredData live(RedisReplicaSet set) {
+        String namespace = set.getMetadata().getNamespace();
+        Map<String, String> labels = Labels.selector(set.getMetadata().getName());
+        return new StoredData(
+                set,
+                client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withLabels(labels)
+                        .list()
+                        .getItems(),
+                client.pods().inNamespace(namespace).withLabels(labels).list().getItems());
+    }
+
+    /// Patches the set's annotations. The patch includes the UID, so that it cannot apply to a re-created set with
+    /// the same name.
+    private void annotate(RedisReplicaSet set, Map<String, ?> annotations) {
+        Map<String, Object> metadata = Map.of("uid", set.getMetadata().getUid(), "annotations", annotations);
+        client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), json(Map.of("metadata", metadata)));
+        env.metrics().wrote("annotation");
+    }
+
+    private String json(Object patch) {
+        return client.getKubernetesSerialization().asJson(patch);
+    }
+
+    private void emit(RedisReplicaSet set, Reason reason, String message) {
+        env.events().emit(SetReference.of(set), reason, message);
+    }
+
+    private static String names(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getName()).sorted().collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,94 @@
+package io.redisreplicaset.operator.reconcile.secret;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes Secrets by name, because the operator has no permission to list or watch them.
+public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
+    public @Nullable
+    Secret read(RedisReplicaSet set, String name) {
+        // Treat an invalid Secret name as a missing Secret. The client would throw, and a typo in one ACL user's
+        // `secretRef` must not fail the reconcile.
+        return name.matches("[a-z0-9][a-z0-9.-]*")
+                ? client.secrets()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withName(name)
+                        .get()
+                : null;
+    }
+
+    /// Applies `spec.inheritedMetadata` to a Secret that the set owns. Other Secrets are returned unchanged.
+    ///
+    /// @param refusal receives the message if the API server refuses the change
+    @Nullable
+    Secret inheritMetadata(RedisReplicaSet set, @Nullable Secret secret, Consumer<String> refusal) {
+        if (secret == null || !secret.hasOwnerReferenceFor(set)) {
+            return secret;
+        }
+        Optional<ObjectMeta> metadata = UserMetadata.inheritedBy(set.getSpec(), secret.getMetadata());
+        if (metadata.isEmpty()) {
+            return secret;
+        }
+        try {
+            Secret updated = client.resource(
+                            secret.edit().withMetadata(metadata.get()).build())
+                    .update();
+            metrics.wrote("secret");
+            return updated;
+        } catch (KubernetesClientException refused) {
+            refusal.accept("Secret " + secret.getMetadata().getName() + " did not get spec.inheritedMetadata: "
+                    + ApiErrors.messageOf(refused));
+            return secret;
+        }
+    }
+
+    /// Reads a Secret that the operator generates, and adopts it if it is an orphan.
+    @Nullable
+    Secret readGenerated(RedisReplicaSet set, String name) {
+        Secret found = read(set, name);
+        return found != null && Ownership.isOrphan(set, found) ? adopt(set, found, found.getData()) : found;
+    }
+
+    /// Makes the set the owner of the Secret and replaces its data. Fails if the Secret has changed since it was read.
+    public Secret adopt(RedisReplicaSet set, Secret orphan, Map<String, String> data) {
+        OwnerChecks.requireLive(client, set);
+        Secret adopted = client.resource(new SecretBuilder(orphan)
+                        .editMetadata()
+                        .withOwnerReferences(Ownership.afterAdoption(set, orphan))
+                        .endMetadata()
+                        .withData(data)
+                        .build())
+                .update();
+        metrics.wrote("secret");
+        return adopted;
+    }
+
+    /// Creates or updates a Secret. Fails if it has changed since it was read, or does not belong to the set.
+    Secret write(RedisReplicaSet set, Secret wanted, @Nullable Secret present) {
+        Secret written;
+        if (present == null) {
+            written = client.resource(wanted).create();
+        } else {
+            OwnerChecks.refuseForeign(present, set.getMetadata().getUid());
+            written = client.resource(new SecretBuilder(present)
+                            .withData(wanted.getData())
+                            .build())
+                    .update();
+        }
+        metrics.wrote("secret");
+        return written;
+    }
+}

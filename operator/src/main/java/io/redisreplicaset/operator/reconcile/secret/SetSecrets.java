@@ -1,0 +1,294 @@
+package io.redisreplicaset.operator.reconcile.secret;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.coordinator.ProfileStore;
+import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.desired.ExternalAddress;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.SetUser;
+import io.redisreplicaset.operator.profile.AclUser;
+import io.redisreplicaset.operator.profile.DesiredRuntimeConfig;
+import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.RuntimeConfig;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// The Secrets of one replica set, read by name because the operator may not list or watch Secrets. Password Secrets
+/// belong to the user: the operator creates them if missing, and updates only the profile and connection Secrets.
+///
+/// Except for [#setPasswords] and the prefetch methods, call only from the reconcile thread, after [#refresh].
+public final class SetSecrets implements ProfileStore {
+    /// The maximum age of the cached Secrets.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
+
+    /// How long rereading the Secrets may be delayed, so that it coincides with an idle set's once-a-minute
+    /// reconcile instead of causing an extra one.
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
+    private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final NamedSecrets secrets;
+    private final InstantSource clock;
+
+    private RedisReplicaSet set;
+    private DesiredRuntimeConfig desired;
+    private final AtomicReference<List<String>> setPasswords = new AtomicReference<>(List.of());
+    private @Nullable RuntimeConfig profile;
+    private @Nullable Secret ofProfile;
+    private @Nullable Secret ofConnection;
+    private Optional<String> authorities = Optional.empty();
+    private Optional<ExternalAddress> outside = Optional.empty();
+    private Instant rereadAt = Instant.MIN;
+    private List<String> problems = List.of();
+
+    /// The error from the last read of the Secrets, if it failed. The cached desired passwords are not applied
+    /// then, because they may be older than the stored configuration.
+    private @Nullable String readError;
+
+    public SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
+        this.set = set;
+        this.desired = DesiredRuntimeConfig.ofConfig(set.getSpec());
+        this.secrets = new NamedSecrets(client, metrics);
+        this.clock = clock;
+    }
+
+    /// Returns the cached internal passwords with which the operator logs in to data nodes. Makes no API request.
+    public List<String> setPasswords() {
+        return Objects.requireNonNull(setPasswords.get());
+    }
+
+    /// Loads the operator's login passwords ([#setPasswords]) from the runtime configuration Secret, unless the
+    /// reconcile has set newer ones meanwhile.
+    void prefetchProfile(RedisReplicaSet owner) {
+        List<String> before = setPasswords();
+        Optional.ofNullable(secrets.read(
+                        owner, Names.profileSecret(owner.getMetadata().getName())))
+                .flatMap(secret -> profileIn(owner, secret))
+                .ifPresent(found -> setPasswords.compareAndSet(before, found.setPasswords()));
+    }
+
+    /// Loads the operator's login password ([#setPasswords]) from the internal password Secret, if none is known
+    /// yet. It differs from the one that the data nodes use only during a rotation.
+    void prefetchInternalPassword(RedisReplicaSet owner) {
+        AuthSpec.SecretRef reference = NodeSecret.internalReference(owner);
+        Optional.ofNullable(secrets.read(owner, reference.name()))
+                .flatMap(secret -> NodeSecret.password(secret, reference.key()))
+                .ifPresent(found -> setPasswords.updateAndGet(known -> known.isEmpty() ? List.of(found) : known));
+    }
+
+    /// Forces the next [#refresh] to reread the Secrets, because another operator process may have changed them.
+    public void expire() {
+        rereadAt = Instant.MIN;
+    }
+
+    private void use(RuntimeConfig next) {
+        profile = next;
+        setPasswords.set(next.setPasswords());
+    }
+
+    /// Returns when the Secrets must be reread, capped at `latest`.
+    public Instant nextReconcileAt(Instant latest) {
+        Instant look = rereadAt.plus(SLACK);
+        return look.isAfter(clock.instant()) && look.isBefore(latest) ? look : latest;
+    }
+
+    /// Rereads the Secrets if due, or if the spec or an annotation has changed. A failover needs only the internal
+    /// password, so once that is known an error here does not fail the reconcile.
+    ///
+    /// @return an error message for each missing or invalid Secret
+    public List<String> refresh(RedisReplicaSet latest) {
+        if (rereadAt.isAfter(clock.instant()) && !ReconcilePredicate.isChange(latest, set)) {
+            return List.of();
+        }
+        set = latest;
+        rereadAt = Instant.MIN;
+        List<String> errors;
+        try {
+            errors = readAll();
+            readError = null;
+        } catch (KubernetesClientException | IllegalStateException failed) {
+            if (profile == null || setPasswords().isEmpty()) {
+                throw failed;
+            }
+            readError = PlainReason.of(failed);
+            errors = List.of(readError);
+        }
+        rereadAt = clock.instant().plus(errors.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
+        problems = errors;
+        return errors;
+    }
+
+    /// Returns the errors from the last [#refresh] that read the Secrets.
+    public List<String> problems() {
+        return problems;
+    }
+
+    private List<String> readAll() {
+        List<String> lacking = new ArrayList<>();
+        // Read the stored runtime configuration before the password Secrets. In the other order, a stale password could
+        // undo a rotation made by another operator process.
+        ofProfile = read(Names.profileSecret(set.getMetadata().getName()), lacking);
+        ofConnection = read(Names.connectionSecret(set.getMetadata().getName()), lacking);
+        Optional<RuntimeConfig> found = Optional.ofNullable(ofProfile).flatMap(secret -> profileIn(set, secret));
+        found.ifPresent(this::use);
+        desired = readDesired(lacking);
+        if (found.isEmpty()) {
+            store(Objects.requireNonNullElseGet(profile, this::missingProfile));
+        } else if (found.get().setPasswords().isEmpty() && desired.setPassword().isPresent()) {
+            // Rebuild the stored configuration instead of rotating its passwords: it had no internal password, so no
+            // data node has run with it.
+            store(RuntimeConfig.first(desired, clock.instant()));
+        }
+        if (connectionIsForeign()) {
+            lacking.add("Secret " + Names.connectionSecret(set.getMetadata().getName())
+                    + " is not owned by this set, so the password is not written to it");
+        }
+        return lacking;
+    }
+
+    private RuntimeConfig missingProfile() {
+        boolean hasStarted = set.getStatus().epoch() > 0;
+        return hasStarted
+                ? RuntimeConfig.replacement(desired, clock.instant())
+                : RuntimeConfig.first(desired, clock.instant());
+    }
+
+    /// Whether a user's own Secret occupies the name under which the operator publishes connection details.
+    /// Password rotation then skips publishing; if it waited, old passwords would stay valid forever.
+    private boolean connectionIsForeign() {
+        return ofConnection != null && !ofConnection.hasOwnerReferenceFor(set);
+    }
+
+    private static Optional<RuntimeConfig> profileIn(RedisReplicaSet owner, Secret secret) {
+        OwnerChecks.refuseForeign(secret, owner.getMetadata().getUid());
+        return NodeSecret.password(secret, NodeSecret.PROFILE_KEY).flatMap(text -> ProfileText.read(text + "\n"));
+    }
+
+    private DesiredRuntimeConfig readDesired(List<String> lacking) {
+        AuthSpec auth = Objects.requireNonNullElse(set.getSpec().auth(), AuthSpec.UNSAID);
+        // Re-create a deleted generated Secret with the same password, so an accident does not start a rotation.
+        Optional<String> ofClients = auth.secretRef() == null ? orGenerated(published()) : Optional.empty();
+        Optional<String> ofNodes = orGenerated(setPasswords().stream().findFirst());
+        Map<String, String> passwords = new HashMap<>();
+        password(NodeSecret.reference(set), ofClients, lacking).ifPresent(text -> passwords.put(AclUser.DEFAULT, text));
+        for (AuthSpec.User user : auth.users()) {
+            password(user.secretRef(), Optional.empty(), lacking).ifPresent(text -> passwords.put(user.name(), text));
+        }
+        return DesiredRuntimeConfig.of(
+                set.getSpec(), passwords, password(NodeSecret.internalReference(set), ofNodes, lacking));
+    }
+
+    private static Optional<String> orGenerated(Optional<String> known) {
+        return known.or(() -> Optional.of(NodeSecret.generate(RANDOM)));
+    }
+
+    private Optional<String> published() {
+        return Optional.ofNullable(ofConnection)
+                .filter(secret -> secret.hasOwnerReferenceFor(set))
+                .flatMap(secret -> NodeSecret.password(secret, "password"));
+    }
+
+    /// @param fresh the password with which to create a missing Secret; empty to not create it
+    private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
+        Optional<String> password = Optional.ofNullable(
+                        fresh.isPresent() ? read(reference.name(), lacking) : secrets.read(set, reference.name()))
+                .or(() -> fresh.map(text -> write(NodeSecret.holding(set, reference, text), null)))
+                .flatMap(secret -> NodeSecret.password(secret, reference.key()));
+        if (password.isEmpty()) {
+            lacking.add("Secret " + reference.name() + " has no key " + reference.key()
+                    + ": add the password under that key");
+        }
+        Optional<String> flaw = password.flatMap(NodeSecret::validationError);
+        flaw.ifPresent(why -> lacking.add("Secret " + reference.name() + "[" + reference.key() + "]: " + why));
+        return password.filter(_ -> flaw.isEmpty());
+    }
+
+    @Override
+    public DesiredRuntimeConfig desired() {
+        if (readError != null) {
+            throw new IllegalStateException(readError);
+        }
+        return desired;
+    }
+
+    @Override
+    public RuntimeConfig stored() {
+        return Objects.requireNonNull(profile, "the Secrets have not been read yet");
+    }
+
+    @Override
+    public void store(RuntimeConfig next) {
+        List<String> ofBackups =
+                next.setPasswords().stream().map(SetUser.BACKUP::password).toList();
+        ofProfile = write(NodeSecret.ofProfile(set, ProfileText.of(next), ofBackups), ofProfile);
+        use(next);
+    }
+
+    /// Sets the CA certificates to publish in the connection Secret.
+    ///
+    /// @param latest the CAs as PEM; empty for no TLS, or a blank string to keep the published ones
+    public void offerTls(Optional<String> latest) {
+        Map<String, String> told = ofConnection == null ? Map.of() : TlsSecret.files(ofConnection);
+        authorities = latest.map(text -> text.isBlank() ? told.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
+    }
+
+    /// Sets the external address to publish in the connection Secret.
+    public void announce(Optional<ExternalAddress> latest) {
+        outside = latest;
+    }
+
+    private Optional<Secret> wantedConnection() {
+        return Optional.ofNullable(desired.passwords().get(AclUser.DEFAULT))
+                .map(text -> ConnectionSecret.of(set, text, authorities, outside));
+    }
+
+    @Override
+    public boolean isPublished() {
+        Map<String, String> present = ofConnection == null ? Map.of() : ofConnection.getData();
+        return connectionIsForeign()
+                || wantedConnection().stream()
+                        .allMatch(wanted -> wanted.getData().equals(present));
+    }
+
+    @Override
+    public void publish() {
+        ofConnection = write(wantedConnection().orElseThrow(), ofConnection);
+    }
+
+    /// Creates or updates a Secret. Fails if it has changed since it was read; the next reconcile then rereads all
+    /// Secrets.
+    private Secret write(Secret wanted, @Nullable Secret present) {
+        try {
+            return secrets.write(set, wanted, present);
+        } catch (RuntimeException refused) {
+            rereadAt = Instant.MIN;
+            throw refused;
+        }
+    }
+
+    /// Reads a Secret that the operator generates.
+    private @Nullable Secret read(String name, List<String> problems) {
+        return secrets.inheritMetadata(set, secrets.readGenerated(set, name), problems::add);
+    }
+}

@@ -1,0 +1,205 @@
+package io.redisreplicaset.operator.reconcile.secret;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.TlsSpec;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.tls.CertificateRules;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
+import io.redisreplicaset.operator.tls.ManagedCas;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// The TLS Secrets of one replica set: the certificates deployed to the data nodes, and the desired ones.
+///
+/// Except for [#context], [#prefetch] and [#isUsable], call only from the reconcile thread.
+final class TlsSecrets {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final NamedSecrets secrets;
+
+    private @Nullable Secret ofNodes;
+    private Optional<Credentials> deployed = Optional.empty();
+    private Optional<Credentials> wanted = Optional.empty();
+    private Optional<String> refusal = Optional.empty();
+
+    private final AtomicReference<@Nullable Identity> identity = new AtomicReference<>();
+    private volatile boolean isUsable;
+
+    /// The operator's TLS credentials for connecting to data nodes.
+    private record Identity(Credentials credentials, SSLContext context) {}
+
+    TlsSecrets(NamedSecrets secrets) {
+        this.secrets = secrets;
+    }
+
+    /// Returns the last valid credentials in the data nodes' Secret.
+    Optional<Credentials> deployed() {
+        return deployed;
+    }
+
+    /// Returns the desired credentials; empty if a [#refusal] prevented reading them.
+    Optional<Credentials> wanted() {
+        return wanted;
+    }
+
+    Optional<String> refusal() {
+        return refusal;
+    }
+
+    Optional<SSLContext> context() {
+        return Optional.ofNullable(identity.get()).map(Identity::context);
+    }
+
+    /// Builds the operator's TLS [#context] from the Secret that the data nodes mount, unless the reconcile has set
+    /// a newer one meanwhile.
+    void prefetch(RedisReplicaSet set) {
+        Identity before = identity.get();
+        String name = Names.nodesTlsSecret(set.getMetadata().getName());
+        Secret found = secrets.read(set, name);
+        if (found != null) {
+            OwnerChecks.refuseForeign(found, set.getMetadata().getUid());
+            try {
+                identity.compareAndSet(before, identityOf(Credentials.read(name, TlsSecret.files(found)), before));
+            } catch (InvalidTlsSecretException broken) {
+                throw new IllegalStateException(broken.getMessage(), broken);
+            }
+        }
+    }
+
+    /// Whether the deployed certificates would work for a new pod with the spec's TLS setup.
+    boolean isUsable() {
+        return isUsable;
+    }
+
+    /// Reads all TLS Secrets and creates missing ones. Any error is stored as the [#refusal].
+    ///
+    /// @param needsClientAuth whether any data node requests client certificates, now or under the new spec
+    void read(RedisReplicaSet set, boolean needsClientAuth, Instant now) {
+        refusal = Optional.empty();
+        try {
+            // Read the deployed certificates before the desired ones. In the other order, a stale desired certificate
+            // could undo a renewal made by another operator process.
+            boolean isIntact = readDeployed(set);
+            if (!isIntact && deployed.isPresent()) {
+                deploy(set, deployed.get());
+            }
+            Credentials found = readWanted(set, needsClientAuth, now);
+            if (deployed.isEmpty()) {
+                deploy(set, found);
+            }
+            wanted = Optional.of(found);
+        } catch (InvalidTlsSecretException | KubernetesClientException | IllegalStateException failure) {
+            refuse(failure);
+        }
+        isUsable = wanted.isPresent()
+                && deployed.filter(files -> files.isValid(now) && (files.servesClients() || !needsClientAuth))
+                        .isPresent();
+    }
+
+    void refuse(Exception failure) {
+        wanted = Optional.empty();
+        refusal = Optional.of(
+                failure instanceof InvalidTlsSecretException
+                        ? String.valueOf(failure.getMessage())
+                        : PlainReason.of(failure));
+    }
+
+    private boolean readDeployed(RedisReplicaSet set) {
+        String name = Names.nodesTlsSecret(set.getMetadata().getName());
+        Secret found = ownWithMetadata(set, name);
+        ofNodes = found;
+        if (found == null) {
+            return false;
+        }
+        try {
+            use(Credentials.read(name, TlsSecret.files(found)));
+            return true;
+        } catch (InvalidTlsSecretException broken) {
+            // Treat a corrupt Secret as missing: the operator generated it, so the caller rewrites it.
+            return false;
+        }
+    }
+
+    private Credentials readWanted(RedisReplicaSet set, boolean needsClientAuth, Instant now)
+            throws InvalidTlsSecretException {
+        TlsSpec tls = set.getSpec().tls();
+        if (tls == null) {
+            // Migrating back to plaintext must work even if the certificate has expired or was never issued.
+            Optional<Credentials> kept = deployed.filter(files -> files.isValid(now));
+            return kept.isPresent() ? kept.get() : ofOwnAuthority(set, TlsSpec.DEFAULT, List.of(), now);
+        }
+        String ofAuthorities = tls.caSecretName();
+        List<X509Certificate> further = ofAuthorities == null
+                ? List.of()
+                : CertificateRules.authorities(ofAuthorities, files(set, ofAuthorities));
+        String name = tls.secretName();
+        return name == null
+                ? ofOwnAuthority(set, tls, further, now)
+                : CertificateRules.credentials(name, files(set, name), further, needsClientAuth, now);
+    }
+
+    private Credentials ofOwnAuthority(RedisReplicaSet set, TlsSpec tls, List<X509Certificate> further, Instant now)
+            throws InvalidTlsSecretException {
+        String setName = set.getMetadata().getName();
+        String name = Names.authoritySecret(setName);
+        Secret present = ownWithMetadata(set, name);
+        ManagedCas before = present == null ? ManagedCas.NONE : ManagedCas.read(name, TlsSecret.files(present));
+        ManagedCas after = before.at(now, setName, RANDOM);
+        if (!after.files().equals(before.files())) {
+            secrets.write(set, TlsSecret.holding(set, name, after.files()), present);
+        }
+        return after.credentials(deployed, setName, TlsSecret.dnsNames(set, tls), further, now, RANDOM);
+    }
+
+    /// Writes the credentials to the data nodes' Secret. Fails if it has changed since it was read.
+    ///
+    /// @return the Secret's new resourceVersion
+    String deploy(RedisReplicaSet set, Credentials next) {
+        String name = Names.nodesTlsSecret(set.getMetadata().getName());
+        Secret written = secrets.write(set, TlsSecret.holding(set, name, next.files()), ofNodes);
+        ofNodes = written;
+        use(next);
+        return written.getMetadata().getResourceVersion();
+    }
+
+    private void use(Credentials next) {
+        identity.set(identityOf(next, identity.get()));
+        deployed = Optional.of(next);
+    }
+
+    /// Reuses the SSLContext while the credentials are unchanged, to keep its session cache for fast reconnects.
+    private static Identity identityOf(Credentials next, @Nullable Identity present) {
+        return present != null && present.credentials().equals(next) ? present : new Identity(next, next.context());
+    }
+
+    /// Reads a generated Secret and applies inherited metadata. A rejected label is reported but does not block
+    /// renewal.
+    private @Nullable Secret ownWithMetadata(RedisReplicaSet set, String name) {
+        return secrets.inheritMetadata(set, own(set, name), why -> refusal = Optional.of(why));
+    }
+
+    private @Nullable Secret own(RedisReplicaSet set, String name) {
+        Secret secret = secrets.readGenerated(set, name);
+        if (secret != null) {
+            OwnerChecks.refuseForeign(secret, set.getMetadata().getUid());
+        }
+        return secret;
+    }
+
+    private Optional<Map<String, String>> files(RedisReplicaSet set, String name) {
+        return Optional.ofNullable(secrets.read(set, name)).map(TlsSecret::files);
+    }
+}

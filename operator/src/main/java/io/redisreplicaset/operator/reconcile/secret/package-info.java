@@ -1,0 +1,12 @@
+/// Reconciles a replica set's password and TLS Secrets.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [CredentialPrefetch] | reads the Secrets for that |
+/// | [SetSecrets] | the password, profile and connection Secrets |
+/// | [TlsReconciler], `TlsSecrets` | certificate renewal and migration to TLS; the TLS Secrets |
+/// | [NamedSecrets] | reads and writes one Secret |
+@NullMarked
+package io.redisreplicaset.operator.reconcile.secret;
+
+import org.jspecify.annotations.NullMarked;

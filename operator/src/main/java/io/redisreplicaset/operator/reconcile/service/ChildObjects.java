@@ -1,0 +1,207 @@
+package io.redisreplicaset.operator.reconcile.service;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.DisruptionBudget;
+import io.redisreplicaset.operator.desired.ExternalAddress;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeServiceAccount;
+import io.redisreplicaset.operator.desired.NodeServices;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.SetNetworkPolicy;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reconciles the child objects derived from the spec: Services, ServiceAccount, PodDisruptionBudget and NetworkPolicy.
+///
+/// Uses server-side apply with the operator's field manager, which preserves fields that others add. Writes only if
+/// [ObjectDrift] detects a difference, so an idle set causes no writes. A foreign object with the same name is never
+/// taken over; an orphan with the set's labels is adopted.
+public final class ChildObjects {
+    static final String FIELD_MANAGER = "redisreplicaset-operator";
+
+    /// The annotation that holds a hash of the last applied state.
+    static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
+
+    
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final KubernetesClient client;
+    private final SetEventSources sources;
+    private final OperatorMetrics metrics;
+
+    public ChildObjects(KubernetesClient client, SetEventSources sources, OperatorMetrics metrics) {
+        this.client = client;
+        this.sources = sources;
+        this.metrics = metrics;
+    }
+
+    /// @return an error message for each object that the API server rejected
+    /// @throws IllegalStateException if a required object exists but does not belong to this set
+    public List<String> apply(RedisReplicaSet set) {
+        apply(NodeServiceAccount.account(set), sources.accounts, set);
+        List<String> refusals = new ArrayList<>(applyServices(set));
+        applyOrDelete(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, set)
+                .ifPresent(refusals::add);
+        NetworkPolicy policy = SetNetworkPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
+        applyOrDeleteOptional(set.getSpec().networkPolicy().enabled(), policy, sources.policies, set)
+                .ifPresent(refusals::add);
+        refusals.addAll(new MetadataReconciler(client, sources, metrics).reconcile(set));
+        return refusals;
+    }
+
+    private List<String> applyServices(RedisReplicaSet set) {
+        List<Pod> pods = List.copyOf(sources.pods.getSecondaryResources(set));
+        boolean podsAreLabelled =
+                pods.stream().allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
+        Optional<Service> readers =
+                service(set, Names.replicaService(set.getMetadata().getName()));
+        List<String> refusals = new ArrayList<>();
+        Set<String> desired = new HashSet<>();
+        for (Service service :
+                NodeServices.required(set, podsAreLabelled, NodeServices.masterServesReads(set, readers, pods))) {
+            desired.add(service.getMetadata().getName());
+            applyOrDelete(true, service, sources.services, set).ifPresent(refusals::add);
+        }
+        for (Service service : NodeServices.optional(set)) {
+            desired.add(service.getMetadata().getName());
+            applyOrDeleteOptional(true, service, sources.services, set).ifPresent(refusals::add);
+        }
+        for (Service service : sources.services.getSecondaryResources(set)) {
+            if (!desired.contains(service.getMetadata().getName())
+                    && wasApplied(service)
+                    && service.hasOwnerReferenceFor(set)) {
+                applyOrDelete(false, service, sources.services, set).ifPresent(refusals::add);
+            }
+        }
+        return refusals;
+    }
+
+    /// Whether the operator applied this Service. False for one that a user created with the set's labels and owner
+    /// reference.
+    private static boolean wasApplied(Service service) {
+        return service.getMetadata().getAnnotations().containsKey(APPLIED);
+    }
+
+    /// Like [#applyOrDelete], but returns a name collision as an error message instead of throwing, because the set
+    /// can run without this object. The name may belong to a user's own NetworkPolicy, or to the Service of the
+    /// Redis that the set replaces.
+    private <T extends HasMetadata> Optional<String> applyOrDeleteOptional(
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
+        try {
+            return applyOrDelete(isWanted, object, cache, set);
+        } catch (IllegalStateException foreign) {
+            return Optional.of(PlainReason.of(foreign));
+        }
+    }
+
+    private Optional<Service> service(RedisReplicaSet set, String name) {
+        return sources.services.get(new ResourceID(name, set.getMetadata().getNamespace()));
+    }
+
+    public Optional<ExternalAddress> outsideAddress(RedisReplicaSet set) {
+        return service(set, Names.externalService(set))
+                .flatMap(service -> ExternalAddress.of(set.getSpec().services(), service));
+    }
+
+    /// Applies or deletes an object. A rejection, such as by a load balancer quota, is returned instead of thrown,
+    /// because it must not stop failovers.
+    private <T extends HasMetadata> Optional<String> applyOrDelete(
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
+        try {
+            if (isWanted) {
+                apply(object, cache, set);
+            } else if (cache.get(ResourceID.fromResource(object))
+                    .filter(present -> present.hasOwnerReferenceFor(set) || Ownership.isOrphan(set, present))
+                    .isPresent()) {
+                client.resource(object).delete();
+                metrics.wrote(object.getKind().toLowerCase(Locale.ROOT));
+            }
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            if (!ApiErrors.isLasting(refused)) {
+                throw refused;
+            }
+            return Optional.of(object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
+        }
+    }
+
+
+
+
+
+    private <T extends HasMetadata> void apply(
+            T wanted, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
+        String json = client.getKubernetesSerialization().asJson(wanted);
+        String hash = ObjectDrift.hash(json);
+        ResourceID id = ResourceID.fromResource(wanted);
+        Optional<T> cached = cache.get(id);
+        Optional<T> present = cached.isPresent()
+                ? cached
+                : Optional.ofNullable(client.resource(wanted).get());
+        present.ifPresent(object -> OwnerChecks.requireOwnOrOrphan(client, set, object));
+        if (present.isPresent() && isAsApplied(json, hash, present.get())) {
+            return;
+        }
+        Map<String, String> annotations = new LinkedHashMap<>();
+        if (wanted.getMetadata().getAnnotations() != null) {
+            annotations.putAll(wanted.getMetadata().getAnnotations());
+        }
+        annotations.put(APPLIED, hash);
+        wanted.getMetadata().setAnnotations(annotations);
+        T applied = client.resource(wanted)
+                .fieldManager(FIELD_MANAGER)
+                .forceConflicts()
+                .serverSideApply();
+        metrics.wrote(wanted.getKind().toLowerCase(Locale.ROOT));
+        if (cached.isPresent()) {
+            cache.handleRecentResourceUpdate(id, applied, cached.get());
+        } else {
+            cache.handleRecentResourceCreate(id, applied);
+        }
+    }
+
+    private boolean isAsApplied(String wanted, String hash, HasMetadata present) {
+        Map<String, String> annotations = present.getMetadata().getAnnotations();
+        return annotations != null
+                && hash.equals(annotations.get(APPLIED))
+                && ObjectDrift.isSubset(
+                        tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
+    }
+
+
+
+
+
+    private static JsonNode tree(String json) {
+        try {
+            return JSON.readTree(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot parse the JSON that the Kubernetes client produced", e);
+        }
+    }
+}

@@ -1,0 +1,286 @@
+package io.redisreplicaset.operator.reconcile.volume;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.ReclaimPolicy;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.desired.PvcRequest;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.resource.VolumePlan;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.DiskSpace;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Manages the PVCs of data nodes. A PVC is created with its pod, outlives it, and is expanded with the spec. It is
+/// deleted with the set or on scale-down only if the reclaim policy says so.
+public final class PvcReconciler {
+    private static final String STORAGE = "storage";
+
+    /// The PVC annotation with the size in bytes that the operator last requested. It identifies sizes set by
+    /// others, which the operator never lowers.
+    private static final String RESIZED_TO = RedisReplicaSet.GROUP + "/resized-to";
+
+    private final KubernetesClient client;
+    private final SetEventSources sources;
+    private final SetEvents events;
+    private final OperatorMetrics metrics;
+
+    public PvcReconciler(KubernetesClient client, SetEventSources sources, SetEvents events, OperatorMetrics metrics) {
+        this.client = client;
+        this.sources = sources;
+        this.events = events;
+        this.metrics = metrics;
+    }
+
+    /// Creates the PVC of a data node whose pod is about to be created, unless it exists.
+    ///
+    /// The PVCs are read live: a stale cache could put the new pod on a volume that the old pod still writes to.
+    ///
+    /// @return its name; empty in a set without volumes
+    public Optional<PvcName> create(RedisReplicaSet set, int ordinal) {
+        if (!set.getSpec().persistence().enabled()) {
+            return Optional.empty();
+        }
+        String setName = set.getMetadata().getName();
+        MemberPvcs present = new MemberPvcs(
+                setName,
+                client.persistentVolumeClaims()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withLabels(Labels.selector(setName))
+                        .list()
+                        .getItems());
+        PvcName name = present.current(ordinal);
+        if (present.named(name.toString()).isEmpty()) {
+            create(set, name, present);
+        }
+        return Optional.of(name);
+    }
+
+    /// Creates a PVC, at least as large as the set's smallest volume in use: it must hold the same data, and the
+    /// existing volumes may have grown beyond the size in the spec.
+    ///
+    /// @return false if it already exists
+    boolean create(RedisReplicaSet set, PvcName name, MemberPvcs present) {
+        PersistentVolumeClaim wanted = NodeVolumes.pvc(set, name).orElseThrow();
+        Map<String, String> annotations = wanted.getMetadata().getAnnotations();
+        annotations.put(PvcRequest.ANNOTATION, PvcRequest.of(set));
+        present.lostPredecessor(name).ifPresent(lost -> annotations.put(MemberPvcs.REPLACES, lost));
+        var resources = wanted.getSpec().getResources();
+        smallestBytes(set, present)
+                .filter(smallest -> smallest > bytes(resources.getRequests()))
+                .ifPresent(smallest ->
+                        resources.setRequests(Map.of(STORAGE, new Quantity(VolumePlan.quantity(smallest)))));
+        try {
+            client.resource(wanted).create();
+            metrics.wrote("persistentvolumeclaim");
+            return true;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            return false;
+        }
+    }
+
+    /// Returns the size of the smallest bound PVC in use. Takes the lesser of request and capacity, since either may be
+    /// larger.
+    private static Optional<Long> smallestBytes(RedisReplicaSet set, MemberPvcs pvcs) {
+        return IntStream.range(0, set.getSpec().replicas())
+                .mapToObj(ordinal -> pvcs.named(pvcs.current(ordinal).toString()))
+                .flatMap(Optional::stream)
+                .filter(PvcReconciler::isBound)
+                .map(pvc -> Math.min(
+                        bytes(pvc.getSpec().getResources().getRequests()),
+                        bytes(pvc.getStatus().getCapacity())))
+                .min(Comparator.naturalOrder());
+    }
+
+    private static boolean isBound(PersistentVolumeClaim pvc) {
+        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
+    }
+
+    /// Deletes the PVC only if it has not changed since it was read: it may have got a volume meanwhile.
+    ///
+    /// @return whether it was deleted
+    boolean deleteUnchanged(PersistentVolumeClaim pvc) {
+        try {
+            boolean existed = !client.resource(pvc)
+                    .lockResourceVersion(pvc.getMetadata().getResourceVersion())
+                    .delete()
+                    .isEmpty();
+            metrics.wrote("persistentvolumeclaim");
+            return existed;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            return false;
+        }
+    }
+
+    /// Returns the set's PVCs from the informer cache.
+    public MemberPvcs of(RedisReplicaSet set) {
+        return new MemberPvcs(set.getMetadata().getName(), sources.claims.getSecondaryResources(set));
+    }
+
+    /// Sets the label [Labels#REPLACED], or removes it. A PVC that the user created gets the set's labels too, so that
+    /// it is found from now on.
+    public void markReplaced(RedisReplicaSet set, String pvc, @Nullable String why) {
+        Map<String, @Nullable String> labels =
+                new HashMap<>(Labels.selector(set.getMetadata().getName()));
+        labels.put(Labels.MANAGED_BY, Labels.OPERATOR);
+        labels.put(Labels.REPLACED, why);
+        patchMetadata(set, pvc, Map.of("labels", labels));
+    }
+
+    public void markMovedFrom(RedisReplicaSet set, String pvc, String host) {
+        patchMetadata(set, pvc, Map.of("annotations", Map.of(MemberPvcs.MOVED_FROM, host)));
+    }
+
+    private void patchMetadata(RedisReplicaSet set, String pvc, Map<String, ?> metadata) {
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        client.persistentVolumeClaims()
+                .inNamespace(set.getMetadata().getNamespace())
+                .withName(pvc)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+        metrics.wrote("persistentvolumeclaim");
+    }
+
+    /// Deletes a data node's PVC on scale-down, if the reclaim policy is Delete.
+    public void delete(RedisReplicaSet set, int ordinal) {
+        if (set.getSpec().persistence().reclaimPolicy() == ReclaimPolicy.DELETE) {
+            current(set, ordinal).ifPresent(claim -> {
+                client.resource(claim).delete();
+                metrics.wrote("persistentvolumeclaim");
+            });
+        }
+    }
+
+    /// Reconciles the owner references of existing PVCs with the spec.
+    ///
+    /// @return an error message for each PVC update that the API server rejected
+    List<String> reconcile(RedisReplicaSet set) {
+        List<String> refusals = new ArrayList<>();
+        for (PersistentVolumeClaim claim : sources.claims.getSecondaryResources(set)) {
+            PvcName.parse(set.getMetadata().getName(), claim.getMetadata().getName()).stream()
+                    .flatMap(name -> NodeVolumes.pvc(set, name).stream())
+                    .forEach(wanted -> change(claim, difference(wanted, claim), refusals::add));
+        }
+        return refusals.stream().sorted().toList();
+    }
+
+    /// Returns the bound volumes of the desired data nodes. An unbound PVC has no capacity and cannot be resized.
+    List<VolumePlan.Volume> volumes(RedisReplicaSet set, ClusterView view) {
+        List<VolumePlan.Volume> volumes = new ArrayList<>();
+        for (int ordinal = 0; ordinal < set.getSpec().replicas(); ordinal++) {
+            String node = view.intent().name(ordinal);
+            current(set, ordinal)
+                    .filter(PvcReconciler::isBound)
+                    .ifPresent(claim -> volumes.add(new VolumePlan.Volume(
+                            claim.getMetadata().getName(),
+                            view.record().isMaster(node),
+                            bytes(claim.getSpec().getResources().getRequests()),
+                            bytes(claim.getStatus().getCapacity()),
+                            view.fresh(node)
+                                    .map(status -> status.disk().space())
+                                    .orElse(DiskSpace.UNKNOWN),
+                            Objects.toString(claim.getSpec().getStorageClassName(), ""),
+                            claim.isMarkedForDeletion(),
+                            hasOwnRequest(claim))));
+        }
+        return volumes;
+    }
+
+    private static boolean hasOwnRequest(PersistentVolumeClaim pvc) {
+        return String.valueOf(bytes(pvc.getSpec().getResources().getRequests()))
+                .equals(pvc.getMetadata().getAnnotations().get(RESIZED_TO));
+    }
+
+    private static long bytes(Map<String, Quantity> amounts) {
+        return VolumePlan.bytes(amounts.get(STORAGE));
+    }
+
+    /// @return the API server's refusal, if any
+    List<String> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
+        String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
+        Map<String, Object> patch = Map.of(
+                "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
+                "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
+        Optional<PersistentVolumeClaim> claim = sources.claims.get(
+                new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
+        List<String> refusals = new ArrayList<>();
+        if (claim.isPresent() && change(claim.get(), patch, refusals::add)) {
+            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " is being resized to " + growth.size());
+        }
+        return refusals;
+    }
+
+    /// @return whether the PVC was patched
+    private boolean change(PersistentVolumeClaim actual, Map<String, Object> patch, Consumer<String> refusal) {
+        if (patch.isEmpty() || actual.getMetadata().getDeletionTimestamp() != null) {
+            return false;
+        }
+        try {
+            PersistentVolumeClaim patched = client.resource(actual)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            client.getKubernetesSerialization().asJson(patch));
+            metrics.wrote("persistentvolumeclaim");
+            sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
+            return true;
+        } catch (KubernetesClientException refused) {
+            // Report the rejection instead of throwing, so that a StorageClass without volume expansion does not fail
+            // the reconcile.
+            String name = actual.getMetadata().getName();
+            refusal.accept("PVC " + name + " cannot be changed: " + PlainReason.of(refused));
+            return false;
+        }
+    }
+
+    /// Returns the merge patch for a PVC; empty if nothing differs. Sizes are handled by [VolumePlan].
+    static Map<String, Object> difference(PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
+        Map<String, Object> patch = new LinkedHashMap<>();
+        List<OwnerReference> owners = wanted.getMetadata().getOwnerReferences();
+        boolean sameOwners =
+                Objects.equals(uids(owners), uids(actual.getMetadata().getOwnerReferences()));
+        if (!sameOwners) {
+            patch.put("metadata", Map.of("ownerReferences", owners));
+        }
+        return patch;
+    }
+
+    private static List<String> uids(List<OwnerReference> owners) {
+        return owners.stream().map(OwnerReference::getUid).toList();
+    }
+
+    private Optional<PersistentVolumeClaim> current(RedisReplicaSet set, int ordinal) {
+        MemberPvcs pvcs = of(set);
+        return pvcs.named(pvcs.current(ordinal).toString())
+                .filter(_ -> set.getSpec().persistence().enabled());
+    }
+}

@@ -1,0 +1,81 @@
+package io.redisreplicaset.operator.reconcile.volume;
+import io.redisreplicaset.operator.reconcile.pod.PodNodes;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.desired.PvcRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Plans the PVC repairs that let Pending pods start. Pure.
+///
+/// No repair deletes a bound PVC.
+final class PvcRepairs {
+    private PvcRepairs() {}
+
+    sealed interface Repair {
+        /// A Pending pod mounts a PVC that does not exist, because it was deleted together with the previous pod.
+        record CreatePvc(PvcName name) implements Repair {}
+
+        /// The PVC was never bound, and the spec now has another StorageClass or size. Both are immutable on an unbound
+        /// PVC.
+        record DeletePvc(PersistentVolumeClaim pvc) implements Repair {}
+
+        /// Delete a pod that is deadlocked with its terminating PVC: the kubelet does not mount such a PVC, and
+        /// Kubernetes does not remove it while a scheduled pod uses it.
+        record DeletePod(Pod pod, String pvc) implements Repair {}
+    }
+
+    static List<Repair> of(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods) {
+        List<Repair> repairs = new ArrayList<>();
+        pvcs.pvcs().stream()
+                .filter(pvc -> isUnprovisioned(set, pvc) && PvcRequest.isOutdated(set, pvc))
+                .forEach(pvc -> repairs.add(new Repair.DeletePvc(pvc)));
+        pods.stream()
+                .filter(PvcRepairs::isPending)
+                .forEach(pod -> NodeVolumes.mountedBy(pod)
+                        .flatMap(name -> PvcName.parse(pvcs.set(), name))
+                        .flatMap(name -> forPendingPod(set, pod, name, pvcs))
+                        .ifPresent(repairs::add));
+        return repairs;
+    }
+
+    private static Optional<Repair> forPendingPod(RedisReplicaSet set, Pod pod, PvcName name, MemberPvcs pvcs) {
+        Optional<PersistentVolumeClaim> pvc = pvcs.named(name.toString());
+        if (pvc.isEmpty()) {
+            boolean isWanted = set.getSpec().persistence().enabled()
+                    && name.ordinal() < set.getSpec().replicas();
+            return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
+        }
+        // Do not delete a pod that has an IP address. It has already mounted the terminating PVC, so it can start, and
+        // it keeps that volume from being deleted.
+        boolean isDeadlocked = pvc.get().isMarkedForDeletion()
+                && pod.getSpec().getNodeName() != null
+                && PodNodes.address(pod).isEmpty();
+        return isDeadlocked ? Optional.of(new Repair.DeletePod(pod, name.toString())) : Optional.empty();
+    }
+
+    private static boolean isPending(Pod pod) {
+        return !pod.isMarkedForDeletion()
+                && pod.getStatus() != null
+                && "Pending".equals(pod.getStatus().getPhase());
+    }
+
+    /// Whether the PVC is still waiting for dynamic provisioning, and so is safe to delete. False if it names a
+    /// volume, a selector or a data source that the operator did not set, since a restore may be in progress.
+    private static boolean isUnprovisioned(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        var spec = pvc.getSpec();
+        boolean hasSource = spec.getDataSource() != null || spec.getDataSourceRef() != null;
+        return !pvc.isMarkedForDeletion()
+                && pvc.getStatus() != null
+                && "Pending".equals(pvc.getStatus().getPhase())
+                && Objects.toString(spec.getVolumeName(), "").isEmpty()
+                && spec.getSelector() == null
+                && (!hasSource || set.restoresVolumeSnapshot());
+    }
+}

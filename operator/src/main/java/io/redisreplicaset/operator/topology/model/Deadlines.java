@@ -1,0 +1,73 @@
+package io.redisreplicaset.operator.topology.model;
+
+import java.time.Duration;
+
+/// The timeouts and backoffs shared by the state machines and their runtimes, all on the coordinator's clock.
+public final class Deadlines {
+    /// The timeout for a data node's reply to one command.
+    public static final Duration COMMAND = Duration.ofMillis(300);
+
+    /// The delay before retrying a command that timed out or was rejected.
+    public static final Duration COMMAND_RETRY = Duration.ofMillis(500);
+
+    /// The timeout after which an epoch change, such as a failover, is aborted.
+    public static final Duration ATTEMPT = Duration.ofSeconds(10);
+
+    /// The limit for each of two switchover phases: waiting for the target to nearly catch up, and pausing writes.
+    public static final Duration SWITCHOVER = Duration.ofSeconds(5);
+
+    /// The limit for a switchover's catch-up and write pause together. The rest of [#ATTEMPT] is for fencing and
+    /// promotion.
+    public static final Duration LATE_SWITCHOVER = Duration.ofMillis(7500);
+
+    /// How often replication offsets are polled while writes are paused.
+    public static final Duration SWITCHOVER_POLL = Duration.ofMillis(10);
+
+    /// How long a Service change may take to propagate: kube-proxy applies changes once per second.
+    public static final Duration ENDPOINT_PROPAGATION = Duration.ofMillis(1200);
+
+    /// How long bootstrap waits for all data nodes before it proceeds with a majority.
+    public static final Duration BOOTSTRAP_TIMEOUT = Duration.ofSeconds(15);
+
+    /// How long a data node may take to answer after a hibernation before the set counts as blocked.
+    public static final Duration WAKING = Duration.ofMinutes(5);
+
+    /// How long a change of voters may wait for a quorum to replicate it before a rollback is considered.
+    public static final Duration VOTER_COMMIT_TIMEOUT = Duration.ofSeconds(10);
+
+    /// How long a replaced node must be ready and synced before the next one is touched.
+    public static final Duration STABLE = Duration.ofSeconds(1);
+
+    /// How long after a failover the replica that `replica-priority` prefers may take to catch up and take over.
+    public static final Duration PREFERRED_MASTER = Duration.ofMinutes(1);
+
+    /// The warm-up time after which a new process runs at full speed.
+    public static final Duration WARM = Duration.ofSeconds(5);
+
+    /// How long a restarted data node may take to start resyncing.
+    public static final Duration RESYNC_START = Duration.ofSeconds(30);
+
+    /// How long one step of a rolling update may take before it is said to have halted.
+    public static final Duration UPDATE_STEP = Duration.ofMinutes(5);
+
+    /// The initial backoff after a failed attempt; it doubles up to [#BACKOFF_MAX].
+    public static final Duration BACKOFF = Duration.ofMillis(250);
+
+    public static final Duration BACKOFF_MAX = Duration.ofSeconds(8);
+
+    /// The initial backoff for a non-urgent switchover whose target did not catch up; it doubles up to
+    /// [#SWITCHOVER_BACKOFF_MAX].
+    public static final Duration SWITCHOVER_BACKOFF = Duration.ofSeconds(10);
+
+    public static final Duration SWITCHOVER_BACKOFF_MAX = Duration.ofMinutes(5);
+
+    private static final int MAX_DOUBLINGS = 10;
+
+    private Deadlines() {}
+
+    /// Exponential backoff: returns `first` doubled `times` times, capped at `bound`.
+    public static Duration doubled(Duration first, int times, Duration bound) {
+        Duration wait = first.multipliedBy(1L << Math.min(times, MAX_DOUBLINGS));
+        return wait.compareTo(bound) > 0 ? bound : wait;
+    }
+}

@@ -1,0 +1,26 @@
+package io.redisreplicaset.operator.topology.model;
+
+import java.util.Optional;
+import java.util.Set;
+
+/// The maintenance settings in a replica set's desired state. They never affect eligibility in elections.
+///
+/// @param maxFanOut the maximum number of direct replicas per data node in a tree
+/// @param fencedNodes data nodes that are out of service, but still replicate and vote
+/// @param hibernated whether all data nodes should be stopped
+public record MaintenanceIntent(int maxFanOut, RolloutGates pace, Set<String> fencedNodes, boolean hibernated) {
+    public static final MaintenanceIntent DEFAULT = new MaintenanceIntent(2, RolloutGates.DEFAULT, Set.of(), false);
+
+    public MaintenanceIntent {
+        if (maxFanOut < 1) {
+            throw new IllegalArgumentException("maxFanOut: wanted 1 or more, got " + maxFanOut);
+        }
+        fencedNodes = Set.copyOf(fencedNodes);
+    }
+
+    public MaintenanceIntent withUpdateHeld(RolloutGates.Hold why) {
+        RolloutGates held =
+                new RolloutGates(pace.masterIsApproved(), pace.stabilization(), pace.maxLagBytes(), Optional.of(why));
+        return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated);
+    }
+}

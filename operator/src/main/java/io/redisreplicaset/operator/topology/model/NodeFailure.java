@@ -1,0 +1,7 @@
+package io.redisreplicaset.operator.topology.model;
+
+/// The reason why a data node is not running.
+///
+/// @param sentence a message that starts with the node's name, and is stable while the cause is
+/// @param isRefusal whether the process exited with an error, which a restart with the same configuration would repeat
+public record NodeFailure(String sentence, boolean isRefusal) {}

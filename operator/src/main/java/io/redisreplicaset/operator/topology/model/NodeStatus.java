@@ -1,0 +1,232 @@
+package io.redisreplicaset.operator.topology.model;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See `docs/node-protocol.md` for their
+/// meaning, and `NodeStatusReader` for the defaults of missing fields.
+///
+/// @param epoch its epoch as master, or that of its replication link
+/// @param shuttingDown whether it is requesting a switchover in order to shut down, or has stopped
+/// @param priority `replica-priority`: see [#priorityRank]
+/// @param durability the mode that this process runs; empty if not reported
+public record NodeStatus(
+        String nodeId,
+        String runId,
+        NodeRole role,
+        long epoch,
+        Promise promise,
+        History history,
+        Writes writes,
+        Link link,
+        Disk disk,
+        boolean shuttingDown,
+        int priority,
+        List<PeerReport> peers,
+        Certificates certificates,
+        SourceReport source,
+        Timing timing,
+        Memory memory,
+        Activity activity,
+        Optional<Durability> durability,
+        RuntimeChanges runtimeChanges) {
+    /// `used_memory` and the `maxmemory` in force, in bytes. Used for reports only.
+    ///
+    /// @param budget empty for a release that does not report it
+    public record Memory(long usedBytes, long maxBytes, Optional<MemoryBudget> budget) {
+        /// For older releases, which do not report memory usage.
+        public static final Memory UNKNOWN = new Memory(0, 0, Optional.empty());
+
+        public boolean isFull() {
+            return budget.filter(MemoryBudget::isFull).isPresent();
+        }
+
+        public Memory asFull() {
+            return new Memory(
+                    usedBytes,
+                    maxBytes,
+                    budget.map(known -> new MemoryBudget(known.configuredBytes(), known.limitBytes(), true)));
+        }
+    }
+
+    /// The memory limits of a data node.
+    ///
+    /// @param configuredBytes the `maxmemory` directive; 0 if it is not set
+    /// @param limitBytes the container's memory limit; 0 without one
+    /// @param isFull whether commands that add data are rejected, or recently were: see `FullMemoryHold`
+    public record MemoryBudget(long configuredBytes, long limitBytes, boolean isFull) {}
+
+    /// A data node's durable commitment to serve no epoch before `epoch`, much like a Raft vote. `to` is the
+    /// operator process that requested it.
+    public record Promise(long epoch, String to) {}
+
+    /// The last epoch marker in the data node's replication stream, which identifies the epoch of its data.
+    ///
+    /// @param epoch 0 if there is no marker
+    /// @param rootEpoch the epoch in which its data set started empty
+    public record Marker(long epoch, long rootEpoch, List<String> voters, int writeQuorum) {
+        public Marker {
+            voters = List.copyOf(voters);
+        }
+    }
+
+    /// The state of a data node's data set and its replication offset.
+    ///
+    /// @param intact whether it can prove that it holds every write that it acknowledged
+    /// @param loadedPercent loading progress in steps of 10; 100 when fully loaded
+    public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {}
+
+    /// Whether the data node accepts, pauses or rejects client writes.
+    ///
+    /// @param committedEpoch the highest epoch whose marker it saw committed while it was master
+    public record Writes(boolean open, boolean paused, long committedEpoch) {}
+
+    /// The state of a data node's replication link.
+    ///
+    /// @param upstream the `host:port` that it replicates from, or was instructed to
+    /// @param downMillis time since the link was last up; -1 if it is up
+    /// @param error why it failed to apply the replication stream, phrased to follow its name; empty if there was
+    ///     no failure in the last ten minutes
+    public record Link(Optional<String> upstream, LinkStatus status, long downMillis, boolean synced, String error) {}
+
+    /// @param canPromise whether an epoch promise can be persisted now, which works even on a full disk
+    /// @param error the disk error message; empty if the disk is healthy
+    /// @param isAwaited with QuorumFsync: whether some writes still await fsync, and so do not count yet
+    /// @param savedPercent progress of a long save in steps of 10; 100 if none is running
+    public record Disk(boolean canPromise, String error, boolean isAwaited, int savedPercent, DiskSpace space) {}
+
+    /// The start and end of a failover, as elapsed times on the data node's clock. Used for reports only.
+    ///
+    /// @param heardMasterEpoch the highest epoch whose master answered a heartbeat of this process; 0 for none
+    /// @param heardMasterMillis time since that master's last reply
+    /// @param servingMillis time since this node could first acknowledge a write as master; -1 if it cannot, or if
+    ///     not reported
+    public record Timing(long heardMasterEpoch, long heardMasterMillis, long servingMillis) {
+        public static final Timing NONE = new Timing(0, -1, -1);
+    }
+
+    /// The SHA-256 fingerprints of the certificate that the data node presents and of those that it trusts.
+    public record Certificates(String own, List<String> trusted) {
+        public static final Certificates NONE = new Certificates("", List.of());
+
+        public Certificates {
+            trusted = List.copyOf(trusted);
+        }
+    }
+
+    public NodeStatus {
+        peers = List.copyOf(peers);
+    }
+
+    public long promisedEpoch() {
+        return promise.epoch;
+    }
+
+    public long historyEpoch() {
+        return history.marker.epoch;
+    }
+
+    public long rootEpoch() {
+        return history.marker.rootEpoch;
+    }
+
+    public boolean intact() {
+        return history.intact;
+    }
+
+    public boolean canPromise() {
+        return disk.canPromise;
+    }
+
+    /// `replica-priority 0`: it is master only while no other data node can be.
+    public boolean isLastResort() {
+        return priority == 0;
+    }
+
+    /// Ranks the data node as a master candidate by `replica-priority`. Lower is better; priority 0 ranks last.
+    public long priorityRank() {
+        return isLastResort() ? Long.MAX_VALUE : priority;
+    }
+
+    public NodeStatus with(Activity other) {
+        return with(memory, other);
+    }
+
+    public NodeStatus with(Memory other) {
+        return with(other, activity);
+    }
+
+    private NodeStatus with(Memory newMemory, Activity newActivity) {
+        return new NodeStatus(
+                nodeId,
+                runId,
+                role,
+                epoch,
+                promise,
+                history,
+                writes,
+                link,
+                disk,
+                shuttingDown,
+                priority,
+                peers,
+                certificates,
+                source,
+                timing,
+                newMemory,
+                newActivity,
+                durability,
+                runtimeChanges);
+    }
+
+    public HistoryPosition position() {
+        return new HistoryPosition(historyEpoch(), history.offset);
+    }
+
+    /// Returns the highest of this node's promised, current and history epochs, ignoring its peers.
+    public long highestEpoch() {
+        return Math.max(promisedEpoch(), Math.max(epoch, historyEpoch()));
+    }
+
+    /// Whether this node's highest epoch, or an epoch promised by one of its peers, matches the predicate.
+    boolean knowsOfEpoch(LongPredicate wanted) {
+        return wanted.test(highestEpoch())
+                || peers.stream().mapToLong(PeerReport::promisedEpoch).anyMatch(wanted);
+    }
+
+    public boolean hasPromised(long wantedEpoch, String coordinator) {
+        return promise.epoch == wantedEpoch && promise.to.equals(coordinator);
+    }
+
+    public boolean isMasterOf(long wantedEpoch) {
+        return role == NodeRole.MASTER && epoch == wantedEpoch;
+    }
+
+    /// Whether this node was promoted in `wantedEpoch` and has been its master, possibly fenced, ever since.
+    public boolean isUnbrokenMasterOf(long wantedEpoch) {
+        return wantedEpoch > 0 && epoch == wantedEpoch && (role == NodeRole.MASTER || role == NodeRole.FENCED);
+    }
+
+    /// Whether this node holds data, or has joined a replication history that is still empty.
+    public boolean hasHistory() {
+        return rootEpoch() > 0 || !history.empty;
+    }
+
+    public boolean hasHealthyDisk() {
+        return disk.error.isEmpty();
+    }
+
+    /// Whether this replica failed to apply a write from its master. Its release or settings differ, so the failure may
+    /// recur at any time.
+    public boolean hasFailedToApply() {
+        return !link.error.isEmpty();
+    }
+
+    public Optional<PeerReport> peer(String name) {
+        return peers.stream().filter(peer -> peer.name().equals(name)).findFirst();
+    }
+}

@@ -1,0 +1,40 @@
+package io.redisreplicaset.operator.topology.model;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// An observation of a data node, timestamped on the coordinator's clock. Unknown does not mean absent: an unresponsive
+/// node may still hold all the data.
+public sealed interface Observation<T> {
+    Instant at();
+
+    /// A value that the data node reported.
+    ///
+    /// @param at when the request was sent, not when the reply arrived, so the value is never older than this
+    record Known<T>(T value, Instant at) implements Observation<T> {}
+
+    /// No value could be obtained from the data node.
+    ///
+    /// @param at the time of the last attempt
+    record Unknown<T>(String why, Instant at) implements Observation<T> {
+        private static final String LOADING = "LOADING ";
+
+        /// Returns the progress text of a `-LOADING` reply, or an empty string for any other failure.
+        public String progress() {
+            return why.startsWith(LOADING) ? why.substring(LOADING.length()) : "";
+        }
+    }
+
+    /// Returns the value if it is known, regardless of age.
+    default Optional<T> known() {
+        return switch (this) {
+            case Known<T>(T value, Instant _) -> Optional.of(value);
+            case Unknown<T> _ -> Optional.empty();
+        };
+    }
+
+    /// Returns the value if it was observed at or after `oldest`.
+    default Optional<T> since(Instant oldest) {
+        return at().isBefore(oldest) ? Optional.empty() : known();
+    }
+}

@@ -1,0 +1,60 @@
+package io.redisreplicaset.operator.topology.model;
+
+import io.redisreplicaset.operator.api.NodeRole;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The observed state of one existing data node: its pod or process, and its reported status.
+///
+/// @param address empty until one is assigned
+/// @param deleting whether its deletion was requested
+/// @param readySince since when the coordinator has seen it continuously ready; empty if it is not ready, or its
+///     machine is known to be unreachable
+/// @param seenSince when the coordinator first saw this incarnation
+/// @param restarted whether its process has restarted since it was promoted
+/// @param label the value of its role label
+/// @param status its last status reply, or the reason why there is none
+/// @param refusal the last command that it rejected
+/// @param trouble why it is not running; empty if it is running or starting normally
+public record ObservedNode(
+        String name,
+        Optional<Address> address,
+        boolean deleting,
+        Optional<Instant> readySince,
+        Instant seenSince,
+        boolean restarted,
+        String revision,
+        Optional<NodeRole> label,
+        Observation<NodeStatus> status,
+        Optional<RejectedCommand> refusal,
+        Optional<NodeFailure> trouble) {
+    /// Returns a copy with the given status.
+    public ObservedNode withStatus(Observation<NodeStatus> answer) {
+        return new ObservedNode(
+                name, address, deleting, readySince, seenSince, restarted, revision, label, answer, refusal, trouble);
+    }
+
+    public boolean isReady() {
+        return readySince.isPresent();
+    }
+
+    /// Returns the status if it is no older than `maxAge`. Runtimes poll well within that time.
+    public Optional<NodeStatus> freshStatus(Instant now, Duration maxAge) {
+        return status.since(now.minus(maxAge));
+    }
+
+    /// Whether this data node is known to have the disk with the given node ID.
+    public boolean isDisk(String nodeId) {
+        return status.known().filter(known -> known.nodeId().equals(nodeId)).isPresent();
+    }
+
+    /// Whether the process exits with an error, most likely over configuration that other data nodes would reject too.
+    public boolean refusesToRun() {
+        return trouble.filter(NodeFailure::isRefusal).isPresent();
+    }
+
+    public boolean hasRefused(String command, long epoch) {
+        return refusal.filter(known -> known.isOf(command, epoch)).isPresent();
+    }
+}

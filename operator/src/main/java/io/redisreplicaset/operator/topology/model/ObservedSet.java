@@ -1,0 +1,68 @@
+package io.redisreplicaset.operator.topology.model;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// All existing data nodes of a replica set, sorted by ordinal.
+///
+/// @param endpoint the master Service's endpoint; empty in a runtime that routes clients by the role label
+public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, Hosts hosts) {
+    public ObservedSet {
+        nodes = nodes.stream()
+                .sorted(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())))
+                .toList();
+    }
+
+    /// Creates an observation without information about Kubernetes nodes.
+    public ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint) {
+        this(nodes, endpoint, Hosts.UNKNOWN);
+    }
+
+    /// Creates an observation for a runtime that routes clients by the role label.
+    public ObservedSet(List<ObservedNode> nodes) {
+        this(nodes, Optional.empty());
+    }
+
+    public ObservedSet on(Hosts known) {
+        return new ObservedSet(nodes, endpoint, known);
+    }
+
+    /// Returns a copy in which the master Service has no endpoint.
+    public ObservedSet unrouted(Instant now) {
+        return new ObservedSet(nodes, Optional.of(new MasterEndpoint("", now)), hosts);
+    }
+
+    public Optional<ObservedNode> node(String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+    }
+
+    /// Returns the name of the data node at `host:port`, or the address itself if no data node has it.
+    public String nameAt(String address) {
+        return nodes.stream()
+                .filter(node -> node.address().map(Address::toString).equals(Optional.of(address)))
+                .map(ObservedNode::name)
+                .findFirst()
+                .orElse(address);
+    }
+
+    /// Returns the data node with this voter's name and node ID, that is, still on the same disk.
+    public Optional<ObservedNode> disk(Voter voter) {
+        return node(voter.name()).filter(node -> node.isDisk(voter.nodeId()));
+    }
+
+    /// Returns the voter for a node ID. It has a placeholder name unless a data node reports that ID.
+    public Voter voterOf(String nodeId) {
+        return nodes.stream()
+                .filter(node -> node.isDisk(nodeId))
+                .findFirst()
+                .map(node -> new Voter(nodeId, node.name()))
+                .orElseGet(() -> Voter.unnamed(nodeId));
+    }
+
+    /// Returns the voter's last known status, regardless of age.
+    public Optional<NodeStatus> statusOf(Voter voter) {
+        return disk(voter).flatMap(node -> node.status().known());
+    }
+}

@@ -1,0 +1,8 @@
+package io.redisreplicaset.operator.topology.model;
+
+/// A data node's heartbeat state for one peer.
+///
+/// @param nodeId empty until the peer has replied
+/// @param heardMillis time since the peer's last reply; -1 if it has never replied
+public record PeerReport(
+        String name, String address, String nodeId, boolean connected, long heardMillis, long promisedEpoch) {}

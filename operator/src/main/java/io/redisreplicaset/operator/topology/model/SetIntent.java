@@ -1,0 +1,127 @@
+package io.redisreplicaset.operator.topology.model;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.TopologyType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/// The desired state of a replica set, with all defaults resolved.
+///
+/// @param writeQuorum how many voters commit a write; empty for a majority. Not in the spec: only the simulation sets
+///     it, to test elections with other quorums
+/// @param busyTimeout how long one command may occupy a data node; not less than the detection timeout
+/// @param failoverEnabled if false, a dead master is reported but not replaced
+/// @param revision the desired revision of the data nodes
+/// @param switchoverTo the data node that the user requested as master
+/// @param allowDataLoss the epoch for which the user approved data loss
+/// @param hasOwnConfig whether the user supplied configuration, which data nodes may reject
+/// @param isRestored whether the set bootstraps from a backup, which its first data node loads
+public record SetIntent(
+        String setName,
+        int replicas,
+        Durability durability,
+        OptionalInt writeQuorum,
+        TopologyType topology,
+        Duration detectionTimeout,
+        Duration busyTimeout,
+        StorageKind disks,
+        boolean failoverEnabled,
+        String revision,
+        Optional<String> switchoverTo,
+        OptionalLong allowDataLoss,
+        boolean hasOwnConfig,
+        MaintenanceIntent upkeep,
+        boolean isRestored) {
+    public SetIntent {
+        if (replicas < 1) {
+            throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
+        }
+    }
+
+    public SetIntent with(MaintenanceIntent other) {
+        return new SetIntent(
+                setName,
+                replicas,
+                durability,
+                writeQuorum,
+                topology,
+                detectionTimeout,
+                busyTimeout,
+                disks,
+                failoverEnabled,
+                revision,
+                switchoverTo,
+                allowDataLoss,
+                hasOwnConfig,
+                other,
+                isRestored);
+    }
+
+    public SetIntent restored(boolean fromBackup) {
+        return new SetIntent(
+                setName,
+                replicas,
+                durability,
+                writeQuorum,
+                topology,
+                detectionTimeout,
+                busyTimeout,
+                disks,
+                failoverEnabled,
+                revision,
+                switchoverTo,
+                allowDataLoss,
+                hasOwnConfig,
+                upkeep,
+                fromBackup);
+    }
+
+    public boolean fences(String name) {
+        return upkeep.fencedNodes().contains(name);
+    }
+
+    /// Whether a deleted and re-created data node gets its disk back.
+    public boolean persistent() {
+        return disks.outliveNodes();
+    }
+
+    /// Whether the set restarts empty without approval after losing all its data.
+    public boolean isCache() {
+        return disks.holdCache();
+    }
+
+    /// Returns the names of the desired data nodes, by ordinal.
+    public List<String> names() {
+        return IntStream.range(0, replicas).mapToObj(this::name).toList();
+    }
+
+    public String name(int ordinal) {
+        return setName + "-" + ordinal;
+    }
+
+    public boolean wants(String name) {
+        return names().contains(name);
+    }
+
+    /// Returns the write quorum for this number of voters, never more than there are. In async mode it is always a
+    /// majority, and guards only voter changes.
+    public int writeQuorumOf(int voters) {
+        int majority = voters / 2 + 1;
+        return durability == Durability.ASYNC
+                ? majority
+                : Math.clamp(writeQuorum.orElse(majority), 1, Math.max(1, voters));
+    }
+
+    public VoterGroup groupOf(List<Voter> voters) {
+        return new VoterGroup(voters, writeQuorumOf(voters.size()));
+    }
+
+    /// Parses the ordinal after the last dash of a data node's name.
+    public static int ordinalOf(String name) {
+        return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
+    }
+}

@@ -1,0 +1,239 @@
+package io.redisreplicaset.operator.topology.model;
+
+import io.redisreplicaset.operator.api.Durability;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The failover record: a replica set's state outside its data nodes, stored in the resource's status or a local file.
+/// It is only replaced as a whole, by compare-and-swap.
+///
+/// @param version the store's version, for compare-and-swap
+/// @param epoch the highest epoch ever reserved
+/// @param targetedEpoch the highest epoch with a recorded promotion target; no later epoch has had a master
+/// @param rootEpoch the epoch in which the data set began; 0 before bootstrap
+/// @param config the voters whose epoch marker is known to be committed
+/// @param unfinished voters that may have been sent to a promoted node, and whose marker is not known to be committed.
+///     Until it is, an election needs promises from both groups
+/// @param updatingTo the target revision of the rolling update in progress
+/// @param durability the last master's mode, or a later target's if that waits for a quorum, because the target may
+///     have been promoted without that being recorded
+public record SetRecord(
+        String version,
+        long epoch,
+        long targetedEpoch,
+        long rootEpoch,
+        VoterGroup config,
+        Optional<VoterGroup> unfinished,
+        Optional<MasterRecord> master,
+        Optional<Attempt> attempt,
+        int failovers,
+        Optional<LastFailover> lastFailover,
+        Optional<String> updatingTo,
+        Optional<DataLoss> lastDataLoss,
+        Optional<Durability> durability) {
+    /// The maximum jump above the set's latest epoch. Data nodes enforce the same limit.
+    private static final long MAX_EPOCH_STEP = 1_000_000_000;
+
+    /// Returns the empty record of a new replica set.
+    public static SetRecord initial(String version) {
+        return new SetRecord(
+                version,
+                0,
+                0,
+                0,
+                VoterGroup.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /// Whether `laterEpoch` is within the maximum epoch jump. Other data nodes could not accept an election beyond it.
+    public boolean canBeFollowedBy(long laterEpoch) {
+        return laterEpoch - epoch <= MAX_EPOCH_STEP;
+    }
+
+    public boolean isInitialized() {
+        return rootEpoch > 0;
+    }
+
+    /// Returns the voter groups in each of which an election needs a quorum: the current one and, during a voter
+    /// change, the new one.
+    public List<VoterGroup> groups() {
+        List<VoterGroup> groups = new ArrayList<>(2);
+        if (!config.isEmpty()) {
+            groups.add(config);
+        }
+        unfinished.ifPresent(groups::add);
+        return groups;
+    }
+
+    public boolean isVoter(String nodeId) {
+        return groups().stream().anyMatch(group -> group.contains(nodeId));
+    }
+
+    public boolean isMaster(String name) {
+        return master.filter(known -> known.node().name().equals(name)).isPresent();
+    }
+
+    public SetRecord withVersion(String newVersion) {
+        return new SetRecord(
+                newVersion,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                attempt,
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withAttempt(Optional<Attempt> newAttempt) {
+        long reserved = newAttempt.map(Attempt::epoch).orElse(0L);
+        return new SetRecord(
+                version,
+                Math.max(epoch, reserved),
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                newAttempt,
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withVoters(VoterGroup newConfig, Optional<VoterGroup> newUnfinished) {
+        return new SetRecord(
+                version,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                newConfig,
+                newUnfinished,
+                master,
+                attempt,
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    /// Returns a copy that names the node chosen as the next master. It may be promoted only after this copy is stored.
+    public SetRecord withTarget(Attempt promoting, long newRootEpoch) {
+        return new SetRecord(
+                version,
+                epoch,
+                promoting.epoch(),
+                newRootEpoch,
+                config,
+                unfinished,
+                master,
+                Optional.of(promoting),
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withMaster(MasterRecord newMaster, long newRootEpoch) {
+        return new SetRecord(
+                version,
+                Math.max(epoch, newMaster.epoch()),
+                Math.max(targetedEpoch, newMaster.epoch()),
+                newRootEpoch,
+                config,
+                unfinished,
+                Optional.of(newMaster),
+                Optional.empty(),
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withLastFailover(LastFailover last) {
+        return new SetRecord(
+                version,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                attempt,
+                failovers + 1,
+                Optional.of(last),
+                updatingTo,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withUpdatingTo(Optional<String> revision) {
+        return new SetRecord(
+                version,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                attempt,
+                failovers,
+                lastFailover,
+                revision,
+                lastDataLoss,
+                durability);
+    }
+
+    public SetRecord withLastDataLoss(DataLoss loss) {
+        return new SetRecord(
+                version,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                attempt,
+                failovers,
+                lastFailover,
+                updatingTo,
+                Optional.of(loss),
+                durability);
+    }
+
+    /// @param mode the durability mode reported by a master; empty keeps the recorded one
+    public SetRecord withDurability(Optional<Durability> mode) {
+        return new SetRecord(
+                version,
+                epoch,
+                targetedEpoch,
+                rootEpoch,
+                config,
+                unfinished,
+                master,
+                attempt,
+                failovers,
+                lastFailover,
+                updatingTo,
+                lastDataLoss,
+                mode.or(() -> durability));
+    }
+}

@@ -1,0 +1,56 @@
+package io.redisreplicaset.operator.topology.model;
+
+/// A master's report on replication from an external source. See `docs/node-protocol.md` for the values.
+///
+/// @param isSettled whether the stage would survive a failover
+/// @param token identifies the source address and credentials that the master has; empty for none
+/// @param error empty if there is no error
+/// @param lagSeconds rounded coarsely, because each change causes a status write
+/// @param cutoverKind the requested kind of the current cut-over; empty if there is none
+/// @param note why the cut-over is waiting or has failed, or its result
+/// @param dataName the ID of the current data, which a user must quote to discard it
+public record SourceReport(
+        Stage stage,
+        boolean isSettled,
+        String token,
+        Link link,
+        String error,
+        long lagSeconds,
+        Cutover cutover,
+        String cutoverKind,
+        String note,
+        String dataName) {
+    /// The report of a data node that is not a master.
+    public static final SourceReport NONE =
+            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "");
+
+    /// The import stage, as recorded in the set's replication stream.
+    public enum Stage {
+        NONE,
+        AWAITING,
+        FOLLOWING,
+        TORN,
+        CUT_OVER,
+        YIELDED;
+
+        public boolean isReadOnly() {
+            return this != NONE && this != CUT_OVER;
+        }
+    }
+
+    public enum Link {
+        NONE,
+        DOWN,
+        SYNC,
+        UP,
+        DIVERGED
+    }
+
+    public enum Cutover {
+        NONE,
+        WAITING,
+        HOLDING,
+        FENCING,
+        FAILED
+    }
+}

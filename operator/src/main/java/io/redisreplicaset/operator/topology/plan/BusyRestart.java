@@ -1,0 +1,85 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.Reason;
+import java.util.List;
+
+/// Restarts a data node that stays in one command past the busy timeout.
+///
+/// It will most likely be killed, and may then lack acknowledged writes until it has resynced. So a restart needs a
+/// master that holds every committed write and is not busy itself, and a majority of other voters that have lost no
+/// writes. One data node is restarted at a time.
+public final class BusyRestart {
+    /// The extra wait after the busy timeout, in detection timeouts, so that the data node can kill a script itself
+    /// first.
+    private static final int GRACE_TIMEOUTS = 2;
+
+    private BusyRestart() {}
+
+    /// Plans the restart of at most one stuck data node. Call only while no epoch change is in progress.
+    public static List<Action> plan(ClusterView view) {
+        List<ObservedNode> stuck =
+                view.wantedNodes().stream().filter(node -> isStuck(view, node)).toList();
+        if (stuck.isEmpty() || stuck.stream().anyMatch(ObservedNode::deleting) || !masterCanSyncIt(view)) {
+            return List.of();
+        }
+        return stuck.stream()
+                .filter(node -> view.record().groups().stream().allMatch(group -> canSpare(view, group, node)))
+                .findFirst()
+                .map(node -> restart(view, node))
+                .orElse(List.of());
+    }
+
+    /// Whether a replica has been in one command for so long that it should be restarted. Never true while it loads
+    /// or saves, which may take any time, or while the `fenced-nodes` annotation keeps it for inspection.
+    private static boolean isStuck(ClusterView view, ObservedNode node) {
+        SetIntent intent = view.intent();
+        long limitMillis = intent.busyTimeout()
+                .plus(intent.detectionTimeout().multipliedBy(GRACE_TIMEOUTS))
+                .toMillis();
+        return view.fresh(node)
+                        .filter(status -> status.activity().busyMillis() >= limitMillis)
+                        .filter(status -> status.history().loadedPercent() == 100
+                                && status.link().status() != LinkStatus.SYNC
+                                && status.disk().savedPercent() == 100)
+                        .isPresent()
+                && !view.record().isMaster(node.name())
+                && !intent.fences(node.name());
+    }
+
+    private static boolean masterCanSyncIt(ClusterView view) {
+        return !view.recordIsBehind()
+                && view.servingMaster()
+                        .filter(master -> master.epoch() == view.record().targetedEpoch()
+                                && !view.busyNodes().isBusy(master))
+                        .isPresent();
+    }
+
+    /// Whether an election could succeed without `node`, counting only voters that provably hold all writes they
+    /// acknowledged. A set of two needs only one, since it elects without a majority.
+    private static boolean canSpare(ClusterView view, VoterGroup group, ObservedNode node) {
+        if (group.voters().stream().noneMatch(voter -> node.isDisk(voter.nodeId()))) {
+            return true;
+        }
+        long intactOthers = group.voters().stream()
+                .flatMap(voter -> view.observed().disk(voter).stream())
+                .filter(other -> !other.name().equals(node.name()) && !other.deleting())
+                .flatMap(other -> view.fresh(other).stream())
+                .filter(status -> status.intact() && !status.shuttingDown())
+                .count();
+        int majority = group.size() == 2 ? 1 : group.majority();
+        return intactOthers >= Math.max(majority, group.electionQuorum());
+    }
+
+    private static List<Action> restart(ClusterView view, ObservedNode node) {
+        String what = view.fresh(node).flatMap(view.busyNodes()::describe).orElseThrow();
+        return List.of(
+                new Action.DeleteNode(node.name(), "it " + what),
+                Action.emit(Reason.BUSY_NODE_RESTARTED, "Restarting " + node.name() + ": it " + what, node.name()));
+    }
+}

@@ -1,0 +1,57 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+
+import java.util.List;
+
+/// Starts a new set that has custom configuration with one canary data node, and creates the others once it responds.
+/// Invalid configuration then breaks only one node. Without custom configuration all nodes start at once.
+///
+/// An existing set needs no canary: it gets new configuration by [RollingUpdate], which halts at the first failing
+/// node.
+final class CanaryStart {
+    private CanaryStart() {}
+
+    /// Returns the desired data nodes that do not exist and may be created now.
+    static List<String> missing(ClusterView view) {
+        List<String> missing = view.intent().names().stream()
+                .filter(name -> view.observed().node(name).isEmpty())
+                .toList();
+        if (!awaitsCanary(view)) {
+            return missing;
+        }
+        return view.observed().nodes().isEmpty() ? missing.subList(0, 1) : List.of();
+    }
+
+    /// Deletes a new set's data nodes that cannot start (invalid configuration, unschedulable, or a missing image,
+    /// volume or Secret) if the spec has changed since. They serve no clients, and are re-created from the new
+    /// spec. A set that has started uses [RollingUpdate] instead.
+    static List<Action> replacements(ClusterView view) {
+        return view.observed().nodes().stream()
+                .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
+                .filter(node -> (node.trouble().isPresent() || node.address().isEmpty()) && !node.deleting())
+                .filter(node -> !node.revision().equals(view.intent().revision()))
+                .<Action>map(node ->
+                        new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
+                .toList();
+    }
+
+    private static boolean isNew(ClusterView view) {
+        return !view.record().isInitialized() && view.record().groups().isEmpty();
+    }
+
+    private static boolean awaitsCanary(ClusterView view) {
+        return isNew(view)
+                && view.intent().hasOwnConfig()
+                && view.observed().nodes().stream().noneMatch(node -> hasPassedCanary(view, node));
+    }
+
+    /// Whether the canary responds, or is overdue for a reason that may not affect other nodes, such as a full
+    /// Kubernetes node.
+    private static boolean hasPassedCanary(ClusterView view, ObservedNode node) {
+        boolean isLate = !node.seenSince().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
+        return node.status().known().isPresent() || (isLate && !node.refusesToRun());
+    }
+}

@@ -1,0 +1,118 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.RuntimeChanges;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Derives Events from the differences between two observations of a replica set, such as restarts and fencing. Pure.
+public final class ObservedChanges {
+    private ObservedChanges() {}
+
+    /// @param status the data node's last reported status
+    /// @param wasLeaving whether its deletion had been requested
+    public record LastSeen(NodeStatus status, boolean wasLeaving) {}
+
+    /// @param lastSeen the previous observations, by data node name
+    public static List<Action.Emit> ofNodes(Map<String, LastSeen> lastSeen, ClusterView view) {
+        List<Action.Emit> events = new ArrayList<>();
+        for (ObservedNode node : view.observed().nodes()) {
+            Optional<NodeStatus> now = node.status().known();
+            Optional<LastSeen> then = Optional.ofNullable(lastSeen.get(node.name()));
+            if (now.isPresent() && then.isPresent()) {
+                events.addAll(ofNode(view, node.name(), then.get(), now.get()));
+            }
+            now.filter(status -> status.role() == NodeRole.MASTER)
+                    .flatMap(status -> status.runtimeChanges().warning(node.name(), reportedChanges(then, status)))
+                    .ifPresent(events::add);
+        }
+        return events;
+    }
+
+    /// Returns the CONFIG SET and ACL changes on this node that were already warned about. None if it was a
+    /// replica, so that they are reported on promotion. A master that was briefly fenced for a voter change is not
+    /// warned about again.
+    private static RuntimeChanges reportedChanges(Optional<LastSeen> seen, NodeStatus now) {
+        return seen.map(LastSeen::status)
+                .filter(then -> then.runId().equals(now.runId()) && then.isUnbrokenMasterOf(then.epoch()))
+                .map(NodeStatus::runtimeChanges)
+                .orElse(RuntimeChanges.NONE);
+    }
+
+    private static List<Action.Emit> ofNode(ClusterView view, String name, LastSeen seen, NodeStatus now) {
+        NodeStatus then = seen.status();
+        List<Action.Emit> events = new ArrayList<>();
+        if (!then.nodeId().equals(now.nodeId())) {
+            events.add(Action.emit(
+                    Reason.NODE_REPLACED, name + " has a new disk and needs a full sync", name));
+        } else if (!then.runId().equals(now.runId()) && !seen.wasLeaving()) {
+            events.add(Action.emit(
+                    Reason.NODE_RESTARTED,
+                    name + " has restarted" + (now.intact() ? "" : ", and may have lost writes"),
+                    name));
+        }
+        if (now.hasFailedToApply() && !now.link().error().equals(then.link().error())) {
+            events.add(Action.emit(
+                    Reason.REPLICATION_FAILED, name + " " + now.link().error() + "; it needs a full sync", name));
+        }
+        // A voter change fences the master only briefly, so it gets no NodeFenced Event.
+        boolean staysMaster = view.record()
+                .attempt()
+                .filter(open -> open.kind() == FailoverKind.VOTERS)
+                .isPresent();
+        if (now.role() == NodeRole.FENCED && then.role() == NodeRole.MASTER && !staysMaster) {
+            boolean hasPromised = now.promisedEpoch() > then.epoch();
+            events.add(Action.emit(
+                    Reason.NODE_FENCED,
+                    name + " no longer accepts writes: it "
+                            + (hasPromised ? "promised epoch " + now.promisedEpoch() : "learned of a later epoch"),
+                    name));
+        }
+        return events;
+    }
+
+    /// Returns Events for ongoing data node states: busy, stalled, failing disk or full sync.
+    public static List<Action.Emit> statesOfNodes(ClusterView view) {
+        List<Action.Emit> events = new ArrayList<>(view.busyNodes().events());
+        for (ObservedNode node : view.observed().nodes()) {
+            node.status()
+                    .known()
+                    .filter(status -> !status.hasHealthyDisk())
+                    .ifPresent(status -> events.add(Action.emit(
+                            Reason.DISK_FAILING,
+                            "The disk of " + node.name() + " fails: "
+                                    + status.disk().error(),
+                            node.name())));
+            node.status()
+                    .known()
+                    .filter(status -> status.link().status() == LinkStatus.SYNC)
+                    .ifPresent(status -> events.add(Action.emit(
+                            Reason.NODE_RESYNCING,
+                            node.name() + " is doing a full sync from "
+                                    + status.link()
+                                            .upstream()
+                                            .map(view.observed()::nameAt)
+                                            .orElse("its upstream"),
+                            node.name())));
+        }
+        return events;
+    }
+
+    public static List<Action.Emit> ofScale(SetIntent then, SetIntent now) {
+        if (now.replicas() == then.replicas()) {
+            return List.of();
+        }
+        Reason reason = now.replicas() > then.replicas() ? Reason.SCALED_UP : Reason.SCALED_DOWN;
+        return List.of(Action.emit(reason, "Scaling from " + then.replicas() + " to " + now.replicas() + " nodes"));
+    }
+}

@@ -1,0 +1,12 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.Action;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The planner's result: actions to execute now, and optionally a change that needs a new epoch.
+public record Plan(List<Action> actions, Optional<EpochChangeRequest> wish) {
+    public Plan {
+        actions = List.copyOf(actions);
+    }
+}

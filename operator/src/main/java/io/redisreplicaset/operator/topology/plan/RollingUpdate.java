@@ -1,0 +1,269 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Replaces data nodes with an outdated revision: replicas from the highest ordinal down, then a switchover, then the
+/// old master. Each step requires every other desired node to be serving, voting and stable, so a failed step halts the
+/// update. The update also waits for a node that is recovering from a failure.
+///
+/// A replica that failed to apply a write halts the update immediately, even if it has resynced since: the next replica
+/// would fail too, until no node held the write. The fix is a new revision, which that replica gets first.
+///
+/// If a deleted node loses its disk and writes need a quorum, it is first removed from the voters. Otherwise the update
+/// itself would use up the set's fault tolerance.
+final class RollingUpdate {
+    private RollingUpdate() {}
+
+    static Plan plan(ClusterView view, ObservedNode master) {
+        List<ObservedNode> outdated = outdated(view);
+        Optional<String> updatingTo = view.record().updatingTo();
+        if (outdated.isEmpty()) {
+            // No pod is outdated, so complete the update in progress, if any. This includes an update that the user has
+            // rolled back.
+            return updatingTo.isPresent() ? completion(view) : new Plan(List.of(), Optional.empty());
+        }
+        Optional<RolloutGates.Hold> hold = pace(view).hold();
+        if (hold.isPresent()) {
+            return held(hold.get());
+        }
+        if (!updatingTo.equals(Optional.of(view.intent().revision()))) {
+            return start(view, outdated.size());
+        }
+        if (outdated.stream().allMatch(node -> view.intent().fences(node.name()))) {
+            String name = outdated.getFirst().name();
+            return emitting(Reason.ROLLING_UPDATE_HALTED, name + " is not replaced while it is in fenced-nodes", name);
+        }
+        return nextReplica(view).map(node -> replaceReplica(view, node)).orElseGet(() -> replaceMaster(view, master));
+    }
+
+    private static Plan held(RolloutGates.Hold hold) {
+        List<Action> said = switch (hold) {
+            case RolloutGates.Hold.Refused(String why) -> List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, why));
+            case RolloutGates.Hold.Undecided() -> List.of();
+        };
+        return new Plan(said, Optional.empty());
+    }
+
+    /// Returns the replica that the rolling update replaces next. There is no need to make it a voter before then.
+    static Optional<ObservedNode> nextReplica(ClusterView view) {
+        return outdated(view).stream()
+                .filter(_ -> pace(view).hold().isEmpty())
+                .filter(node -> !view.record().isMaster(node.name()))
+                .filter(node -> !view.intent().fences(node.name()))
+                .findFirst();
+    }
+
+    /// Returns the outdated data nodes, broken ones first: they block all other replacements, and a new revision fixes
+    /// them.
+    private static List<ObservedNode> outdated(ClusterView view) {
+        return view.wantedNodes().stream()
+                .filter(node -> !node.revision().equals(view.intent().revision()))
+                .sorted(Comparator.comparing(
+                                (ObservedNode node) -> node.trouble().isEmpty())
+                        .thenComparing(node -> failure(view, node).isEmpty())
+                        .thenComparing(TopologyPlanner.highestOrdinalFirst()))
+                .toList();
+    }
+
+    private static Plan start(ClusterView view, int count) {
+        String revision = view.intent().revision();
+        return save(
+                view,
+                Optional.of(revision),
+                Action.emit(Reason.ROLLING_UPDATE_STARTED, count + " nodes will be updated to revision " + revision));
+    }
+
+    private static Plan completion(ClusterView view) {
+        boolean allServe = view.intent().names().stream().allMatch(name -> serves(view, name));
+        return allServe
+                ? save(
+                        view,
+                        Optional.empty(),
+                        Action.emit(
+                                Reason.ROLLING_UPDATE_COMPLETED,
+                                "All nodes are at revision " + view.intent().revision()))
+                : waitOrHalt(view);
+    }
+
+    private static Plan save(ClusterView view, Optional<String> updatingTo, Action.Emit event) {
+        SetRecord record = view.record();
+        return new Plan(
+                List.of(new Action.SaveRecord(record.version(), record.withUpdatingTo(updatingTo), List.of(event))),
+                Optional.empty());
+    }
+
+    private static Plan replaceReplica(ClusterView view, ObservedNode node) {
+        boolean othersServe = view.intent().names().stream()
+                .filter(name -> !name.equals(node.name()))
+                .allMatch(name -> serves(view, name));
+        if ((!othersServe && !holdsNothing(view, node)) || node.deleting() || isRecovering(view, node)) {
+            return waitOrHalt(view);
+        }
+        if (isEndpointPropagating(view)) {
+            return new Plan(List.of(), Optional.empty());
+        }
+        Optional<Voter> voter = view.record().config().named(node.name());
+        boolean needsQuorum =
+                view.intent().durability().waitsForQuorum() || view.durability().waitsForQuorum();
+        boolean losesItsDisk = !view.intent().persistent() && needsQuorum;
+        if (voter.isPresent() && losesItsDisk) {
+            EpochChangeRequest.ChangeVoters request =
+                    VoterPlan.without(view, voter.get(), node.name() + " is replaced and loses its disk");
+            boolean canBeCommitted =
+                    view.holders(request.group()) >= request.group().writeQuorum();
+            return new Plan(List.of(), canBeCommitted ? Optional.of(request) : Optional.empty());
+        }
+        return new Plan(List.of(delete(view, node)), Optional.empty());
+    }
+
+    /// Whether kube-proxy may still route clients to the previous master, which proxies them to the new one.
+    private static boolean isEndpointPropagating(ClusterView view) {
+        return view.observed()
+                .endpoint()
+                .filter(endpoint -> endpoint.propagatedAt().isAfter(view.now()))
+                .isPresent();
+    }
+
+    private static Plan replaceMaster(ClusterView view, ObservedNode master) {
+        boolean othersServe = view.intent().names().stream().allMatch(name -> serves(view, name));
+        if (!pace(view).masterIsApproved()) {
+            String how = master.name() + " waits for the annotation redisreplicaset.io/approve-master-update="
+                    + view.intent().revision();
+            return othersServe ? emitting(Reason.MASTER_UPDATE_WAITING, how, master.name()) : waitOrHalt(view);
+        }
+        if (view.intent().replicas() == 1) {
+            return replaceOnlyNode(view, master);
+        }
+        if (!othersServe || SwitchoverTargets.best(view).isEmpty()) {
+            return waitOrHalt(view);
+        }
+        return new Plan(
+                List.of(),
+                Optional.of(
+                        new EpochChangeRequest.Switchover(Optional.empty(), "rolling update of the master's node")));
+    }
+
+    private static Plan replaceOnlyNode(ClusterView view, ObservedNode only) {
+        if (!view.intent().persistent()) {
+            return new Plan(
+                    List.of(Action.emit(
+                            Reason.ROLLING_UPDATE_HALTED,
+                            only.name() + " is the only node and has no persistent disk: replacing it would lose its"
+                                    + " data. Scale up, or delete it by hand",
+                            only.name())),
+                    Optional.empty());
+        }
+        return only.deleting()
+                ? new Plan(List.of(), Optional.empty())
+                : new Plan(List.of(delete(view, only)), Optional.empty());
+    }
+
+    /// Whether the data node is resyncing, for example after a crash. Replacing it now would restart the sync and
+    /// prolong the time in which the set tolerates no further failure.
+    private static boolean isRecovering(ClusterView view, ObservedNode node) {
+        Optional<NodeStatus> status = view.fresh(node);
+        boolean isBack =
+                status.filter(known -> view.isSynced(known) && known.intact()).isPresent();
+        if (isBack || node.trouble().isPresent() || failure(view, node).isPresent()) {
+            return false;
+        }
+        boolean comesForward = status.filter(known ->
+                        known.history().loadedPercent() < 100 || known.link().status() == LinkStatus.SYNC)
+                .isPresent();
+        return comesForward || node.seenSince().plus(Deadlines.RESYNC_START).isAfter(view.now());
+    }
+
+    /// Whether the replica reports that its data is unreliable, so that deleting it costs no redundancy.
+    private static boolean holdsNothing(ClusterView view, ObservedNode node) {
+        return view.fresh(node)
+                .filter(status -> status.hasFailedToApply() && !status.intact())
+                .isPresent();
+    }
+
+    /// Returns the replica's error if it failed to apply the replication stream.
+    private static Optional<String> failure(ClusterView view, ObservedNode node) {
+        return view.fresh(node)
+                .filter(NodeStatus::hasFailedToApply)
+                .map(status -> status.link().error());
+    }
+
+    private static Action delete(ClusterView view, ObservedNode node) {
+        return new Action.DeleteNode(
+                node.name(), "replaced by revision " + view.intent().revision());
+    }
+
+    /// Whether the data node is a healthy master or synced replica, is a voter, and has been ready for the
+    /// stabilization time.
+    private static boolean serves(ClusterView view, String name) {
+        Optional<ObservedNode> node = view.observed().node(name);
+        Optional<NodeStatus> status = node.flatMap(view::fresh);
+        if (node.isEmpty() || status.isEmpty() || node.get().deleting()) {
+            return false;
+        }
+        boolean isStable = node.get()
+                .readySince()
+                .filter(since -> !since.plus(pace(view).stabilization()).isAfter(view.now()))
+                .isPresent();
+        boolean isMaster = view.record().isMaster(name) && status.get().role() == NodeRole.MASTER;
+        return isStable
+                && !pace(view).lags(view, status.get())
+                && !status.get().hasFailedToApply()
+                && !view.busyNodes().isBusy(status.get())
+                && (isMaster || view.isSynced(status.get()))
+                && view.record().config().contains(status.get().nodeId())
+                && view.record().unfinished().isEmpty();
+    }
+
+    private static Plan waitOrHalt(ClusterView view) {
+        List<Action> actions = new ArrayList<>(pace(view).repollLagging(view));
+        for (ObservedNode node : view.wantedNodes()) {
+            Instant deadline = node.seenSince()
+                    .plus(Deadlines.UPDATE_STEP)
+                    .plus(pace(view).stabilization())
+                    .minus(Deadlines.STABLE);
+            boolean isNew = node.revision().equals(view.intent().revision());
+            Optional<String> failure = failure(view, node);
+            if (isNew && node.refusesToRun()) {
+                actions.add(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        node.trouble().orElseThrow().sentence() + "; the update is halted until it is healthy",
+                        node.name()));
+            } else if (failure.isPresent()) {
+                actions.add(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        node.name() + " " + failure.get() + "; the update is halted until this is fixed",
+                        node.name()));
+            } else if (isNew && !serves(view, node.name()) && !deadline.isAfter(view.now())) {
+                actions.add(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        node.name() + " is still not healthy " + Deadlines.UPDATE_STEP.toMinutes()
+                                + " minutes after it was replaced; the update is halted until it recovers",
+                        node.name()));
+            }
+        }
+        return new Plan(actions, Optional.empty());
+    }
+
+    private static RolloutGates pace(ClusterView view) {
+        return view.intent().upkeep().pace();
+    }
+
+    private static Plan emitting(Reason reason, String message, String node) {
+        return new Plan(List.of(Action.emit(reason, message, node)), Optional.empty());
+    }
+}

@@ -1,0 +1,326 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Plans the actions from the observed to the desired state that need no epoch change. The functions are total and
+/// deterministic, and once a plan is executed the next one is empty.
+///
+/// While an epoch change is in progress or no master is serving, only the always-safe [#alwaysSafeActions] actions run.
+public final class TopologyPlanner {
+    private TopologyPlanner() {}
+
+    /// Returns the actions that are safe at any time: creating missing data nodes and updating peer lists.
+    public static List<Action> alwaysSafeActions(ClusterView view) {
+        List<Action> actions = new ArrayList<>();
+        for (String name : CanaryStart.missing(view)) {
+            actions.add(new Action.CreateNode(name, view.intent().revision()));
+            actions.add(Action.emit(Reason.NODE_CREATED, "Creating node " + name, name));
+        }
+        actions.addAll(CanaryStart.replacements(view));
+        actions.addAll(peers(view));
+        return actions;
+    }
+
+    /// Plans for a serving master that is suspected of failing: removes no replica, but may request a switchover.
+    public static Plan carefulPlan(ClusterView view, ObservedNode master) {
+        List<Action> actions = new ArrayList<>(alwaysSafeActions(view));
+        actions.addAll(follows(view, master));
+        Upstreams upstreams = new Upstreams(view, master);
+        upstreams.nextCheck().ifPresent(actions::add);
+        actions.addAll(upstreams.reattachChecks());
+        actions.addAll(labels(view, master));
+        actions.addAll(routeTo(view, master.name()));
+        return new Plan(actions, neededSwitchover(view, master));
+    }
+
+    /// Returns the full plan. Requires that the recorded master is serving and no epoch change is in progress.
+    public static Plan plan(ClusterView view, ObservedNode master) {
+        List<Action> actions = new ArrayList<>(carefulPlan(view, master).actions());
+        actions.addAll(departures(view));
+        // Any new epoch under the same master requires that master to write it to disk. If it cannot, try a switchover
+        // first.
+        boolean canPromise = view.fresh(master).filter(NodeStatus::canPromise).isPresent();
+        Optional<EpochChangeRequest> request = (canPromise ? renewal(view) : Optional.<EpochChangeRequest>empty())
+                .or(() -> neededSwitchover(view, master))
+                .or(() -> renewal(view))
+                .or(() -> VoterPlan.nextChange(view))
+                .or(() -> scaledAwayMaster(view, master))
+                .or(() -> PreferredMaster.inPlaceOfLastResort(view));
+        if (request.isPresent()) {
+            return new Plan(actions, request);
+        }
+        Plan update = update(view, master);
+        actions.addAll(update.actions());
+        return new Plan(actions, update.wish());
+    }
+
+    /// Plans the rolling update, which has the lowest priority: any other feasible epoch change goes first.
+    public static Plan update(ClusterView view, ObservedNode master) {
+        return RollingUpdate.plan(view, master);
+    }
+
+    /// Returns FOLLOW commands for the non-master data nodes with the wrong upstream, role or epoch.
+    public static List<Action> follows(ClusterView view, ObservedNode master) {
+        List<Action> actions = new ArrayList<>();
+        long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
+        for (Map.Entry<String, ObservedNode> entry :
+                new Upstreams(view, master).byName().entrySet()) {
+            ObservedNode node = view.observed().node(entry.getKey()).orElseThrow();
+            Optional<NodeStatus> status = view.fresh(node);
+            Optional<Address> address = entry.getValue().address();
+            if (status.isPresent()
+                    && address.isPresent()
+                    && !hasStopped(node, status.get())
+                    && !view.wasRefusedLately(node, "FOLLOW")) {
+                actions.addAll(
+                        follow(node, status.get(), epoch, entry.getValue().name(), address.get()));
+            }
+        }
+        return actions;
+    }
+
+    /// Whether the data node is terminating and has disconnected from its upstream, to save its data and exit.
+    private static boolean hasStopped(ObservedNode node, NodeStatus status) {
+        return node.deleting() && status.role() == NodeRole.FENCED;
+    }
+
+    private static List<Action> follow(
+            ObservedNode node, NodeStatus status, long epoch, String upstream, Address address) {
+        boolean isStaleMaster = status.role() == NodeRole.MASTER && status.epoch() < epoch;
+        boolean isAtHome = status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
+        boolean mayFollow = status.promisedEpoch() <= epoch && (status.role() != NodeRole.MASTER || isStaleMaster);
+        if (!mayFollow || (status.role() == NodeRole.REPLICA && isAtHome)) {
+            return List.of();
+        }
+        List<Action> actions = new ArrayList<>();
+        actions.add(new Action.Follow(node.name(), epoch, upstream, address));
+        if (isStaleMaster) {
+            actions.add(Action.emit(
+                    Reason.STALE_MASTER_DEMOTED,
+                    node.name() + " was a stale master of epoch " + status.epoch() + "; demoting it to a replica of " + upstream,
+                    node.name()));
+        } else if (!status.link().upstream().equals(Optional.of(address.toString()))) {
+            actions.add(
+                    Action.emit(Reason.REPLICA_REPOINTED, node.name() + " is configured to replicate from " + upstream, node.name()));
+        }
+        return actions;
+    }
+
+    private static List<Action> peers(ClusterView view) {
+        List<Action> actions = new ArrayList<>();
+        for (ObservedNode node : view.observed().nodes()) {
+            List<Action.Peer> wanted = view.observed().nodes().stream()
+                    .filter(other -> !other.name().equals(node.name()))
+                    .flatMap(other -> other.address().map(address -> new Action.Peer(other.name(), address)).stream())
+                    .toList();
+            Set<String> wantedWords = wanted.stream()
+                    .map(peer -> peer.name() + " " + peer.address())
+                    .collect(Collectors.toSet());
+            boolean differs = view.fresh(node)
+                    .filter(status -> !status.peers().stream()
+                            .map(peer -> peer.name() + " " + peer.address())
+                            .collect(Collectors.toSet())
+                            .equals(wantedWords))
+                    .isPresent();
+            if (differs && !view.wasRefusedLately(node, "PEERS")) {
+                actions.add(new Action.Peers(node.name(), wanted));
+            }
+        }
+        return actions;
+    }
+
+    /// Routes new connections to the current or next master. The action carries the highest reserved epoch, so it
+    /// overrides coordinators that know only an older one.
+    public static List<Action> routeTo(ClusterView view, String node) {
+        return view
+                .observed()
+                .endpoint()
+                .filter(endpoint -> !endpoint.node().equals(node))
+                .<Action>map(_ -> new Action.RouteClients(node, view.record().epoch()))
+                .stream()
+                .toList();
+    }
+
+    private static List<Action> labels(ClusterView view, ObservedNode master) {
+        List<Action> actions = new ArrayList<>();
+        for (ObservedNode node : view.observed().nodes()) {
+            Optional<NodeRole> wanted = view.fresh(node)
+                    .map(status -> node.name().equals(master.name()) ? NodeRole.MASTER : label(view, node, status));
+            if (wanted.isPresent() && !wanted.equals(node.label())) {
+                actions.add(new Action.Label(node.name(), wanted.get()));
+            }
+        }
+        return actions;
+    }
+
+    /// Returns the role label of a node that is not the recorded master. A node's own claim to be master never gets it
+    /// traffic. A busy or stalled replica leaves `<set>-ro` until it has caught up.
+    private static NodeRole label(ClusterView view, ObservedNode node, NodeStatus status) {
+        if (status.role() == NodeRole.MASTER || view.intent().fences(node.name())) {
+            return NodeRole.FENCED;
+        }
+        boolean isOutOfService =
+                status.role() == NodeRole.REPLICA && view.busyNodes().isBusyOrStalled(status);
+        return isOutOfService ? NodeRole.JOINING : status.role();
+    }
+
+    /// Deletes scaled-down data nodes once they are neither master nor voters.
+    private static List<Action> departures(ClusterView view) {
+        List<Action> actions = new ArrayList<>();
+        for (ObservedNode node : view.observed().nodes()) {
+            boolean mayGo = !view.intent().wants(node.name())
+                    && !node.deleting()
+                    && !view.record().isMaster(node.name())
+                    && view.record().groups().stream()
+                            .allMatch(group -> group.named(node.name()).isEmpty());
+            if (mayGo) {
+                actions.add(new Action.DeleteNode(node.name(), "scaled away"));
+                actions.add(Action.emit(
+                        Reason.NODE_DELETED, "Deleting node " + node.name() + ": scaled away", node.name()));
+            }
+        }
+        return actions;
+    }
+
+    /// Requests a new epoch for the current master if a data node voted in a later election that was aborted. That
+    /// node refuses to replicate from a master with an older epoch.
+    private static Optional<EpochChangeRequest> renewal(ClusterView view) {
+        long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
+        return view.observed().nodes().stream()
+                .filter(node -> view.fresh(node)
+                        .filter(status -> status.promisedEpoch() > epoch)
+                        .isPresent())
+                .findFirst()
+                .map(node -> new EpochChangeRequest.ChangeVoters(
+                        view.record().unfinished().orElse(view.record().config()),
+                        node.name() + " promised a later epoch than the master's"));
+    }
+
+    /// Requests a switchover if the master is shutting down, its Kubernetes node is draining, its disk is failing, or
+    /// the user asked for one.
+    private static Optional<EpochChangeRequest> neededSwitchover(ClusterView view, ObservedNode master) {
+        boolean isLeaving = master.deleting()
+                || view.fresh(master).filter(NodeStatus::shuttingDown).isPresent();
+        if (isLeaving) {
+            return SwitchoverTargets.best(view)
+                    .map(target ->
+                            new EpochChangeRequest.Switchover(Optional.empty(), master.name() + " is shutting down"));
+        }
+        if (view.intent().fences(master.name())
+                && SwitchoverTargets.best(view)
+                        .flatMap(view::fresh)
+                        .filter(NodeStatus::hasHealthyDisk)
+                        .isPresent()) {
+            return Optional.of(
+                    new EpochChangeRequest.Switchover(Optional.empty(), master.name() + " is named in fenced-nodes"));
+        }
+        return switchoverFromBadDisk(view, master)
+                .or(() -> switchoverFromLeavingHost(view, master))
+                .or(() -> requestedSwitchover(view, master));
+    }
+
+    private static Optional<EpochChangeRequest> requestedSwitchover(ClusterView view, ObservedNode master) {
+        Hosts hosts = view.observed().hosts();
+        return view.intent()
+                .switchoverTo()
+                .filter(name -> !name.equals(master.name()))
+                // Skip a target on a draining Kubernetes node, which would trigger another switchover at once.
+                .filter(name -> !hosts.isLeaving(name) || hosts.isLeaving(master.name()))
+                // Skip a target with a full or failing disk, which would cause a switchover loop.
+                .filter(name ->
+                        view.fresh(name).filter(NodeStatus::hasHealthyDisk).isPresent())
+                .filter(name -> SwitchoverTargets.all(view).stream()
+                        .anyMatch(target -> target.name().equals(name)))
+                // Skip a target that is scaled down, fenced or has priority 0: it would hand over again at once.
+                .filter(name -> view.intent().wants(name) && !view.intent().fences(name))
+                .filter(name ->
+                        view.fresh(name).filter(NodeStatus::isLastResort).isEmpty() || allAreLastResorts(view))
+                // Skip an outdated target: the rolling update would switch away from it, causing a loop.
+                .filter(name -> view.observed()
+                        .node(name)
+                        .filter(node -> node.revision().equals(view.intent().revision()))
+                        .isPresent())
+                .map(name -> new EpochChangeRequest.Switchover(Optional.of(name), "asked for by switchover-to"));
+    }
+
+    private static boolean allAreLastResorts(ClusterView view) {
+        return view.wantedNodes().stream()
+                .flatMap(node -> view.fresh(node).stream())
+                .allMatch(NodeStatus::isLastResort);
+    }
+
+    /// Requests a switchover from a master that cannot save and so rejects writes, if a target has a healthy disk. This
+    /// cannot loop: a node reports its disk error until a save succeeds, so each becomes master at most once.
+    private static Optional<EpochChangeRequest> switchoverFromBadDisk(ClusterView view, ObservedNode master) {
+        boolean isBetterElsewhere = SwitchoverTargets.best(view)
+                .flatMap(view::fresh)
+                .filter(NodeStatus::hasHealthyDisk)
+                .isPresent();
+        return view.fresh(master)
+                .filter(status -> !status.hasHealthyDisk() && isBetterElsewhere)
+                .map(status -> new EpochChangeRequest.Switchover(
+                        Optional.empty(),
+                        "the disk of " + master.name() + " fails: "
+                                + status.disk().error()));
+    }
+
+    /// Requests a switchover as soon as the master's Kubernetes node is cordoned or tainted, because a reclaimed
+    /// machine may not wait for a graceful shutdown. An updated master never hands over to an outdated node: the
+    /// update would undo that.
+    private static Optional<EpochChangeRequest> switchoverFromLeavingHost(ClusterView view, ObservedNode master) {
+        Hosts hosts = view.observed().hosts();
+        String revision = view.intent().revision();
+        return SwitchoverTargets.best(view)
+                .filter(target -> hosts.isLeaving(master.name()) && !hosts.isLeaving(target.name()))
+                .filter(target ->
+                        view.fresh(target).filter(NodeStatus::hasHealthyDisk).isPresent())
+                .flatMap(view.observed()::disk)
+                .filter(target ->
+                        target.revision().equals(revision) || !master.revision().equals(revision))
+                .map(_ -> new EpochChangeRequest.Switchover(
+                        Optional.empty(),
+                        "the host of " + master.name() + " is about to go: "
+                                + hosts.leaving().get(master.name())));
+    }
+
+    private static Optional<EpochChangeRequest> scaledAwayMaster(ClusterView view, ObservedNode master) {
+        boolean isScaledAway = !view.intent().wants(master.name());
+        return isScaledAway && SwitchoverTargets.best(view).isPresent()
+                ? Optional.of(new EpochChangeRequest.Switchover(Optional.empty(), "scale-down of the master's node"))
+                : Optional.empty();
+    }
+
+    /// Returns the next voter change, ignoring any higher-priority requests in the plan.
+    public static Optional<EpochChangeRequest> voterChange(ClusterView view) {
+        return VoterPlan.nextChange(view);
+    }
+
+    /// Proposes different voters if a voter change is stuck, because too few of the `pending` voters remain to
+    /// acknowledge it.
+    public static Optional<EpochChangeRequest> fallbackVotersFor(VoterGroup pending, ClusterView view) {
+        return VoterPlan.fallback(view, pending);
+    }
+
+    /// The order in which nodes leave or are replaced: the highest ordinal first.
+    static Comparator<ObservedNode> highestOrdinalFirst() {
+        return Comparator.comparingInt((ObservedNode node) -> SetIntent.ordinalOf(node.name()))
+                .reversed();
+    }
+}

@@ -1,0 +1,71 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.Hosts;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Lays out the replication tree for a healthy set, so that the replication stream enters each zone once.
+///
+/// ```
+///   one zone:  0 ─► 1 ─► 3, 4        zones a, b, c:  0a ─► 3a ─► 6a
+///              └──► 2 ─► 5, 6                        │      └──► 2c ─► 5c
+///                                                    └───► 1b ─► 4b
+/// ```
+///
+/// Breadth-first, each node first gets one child from its own zone, so that a zone never runs out of slots. It then
+/// gets the first node of each unreached zone, and then more from its own. Nodes with an unknown zone fill the
+/// remaining slots, so an unscheduled pod displaces no other node.
+final class TreeLayout {
+    private final Hosts hosts;
+    private final List<String> unplaced;
+    private final Set<Optional<String>> reachedZones = new HashSet<>();
+    private final Map<String, String> parents = new HashMap<>();
+
+    /// @param replicas in the order of their ordinals
+    TreeLayout(String master, List<String> replicas, int fanOut, Hosts hosts) {
+        this.hosts = hosts;
+        this.unplaced = new ArrayList<>(replicas);
+        reachedZones.add(hosts.zoneOf(master));
+        Queue<String> waiting = new ArrayDeque<>(List.of(master));
+        while (!waiting.isEmpty()) {
+            String parent = waiting.remove();
+            for (int place = 0; place < fanOut; place++) {
+                nextBelow(parent, place).ifPresent(child -> {
+                    unplaced.remove(child);
+                    reachedZones.add(hosts.zoneOf(child));
+                    parents.put(child, parent);
+                    waiting.add(child);
+                });
+            }
+        }
+    }
+
+    /// Returns the node's parent in the replication tree; empty for the master.
+    Optional<String> above(String node) {
+        return Optional.ofNullable(parents.get(node));
+    }
+
+    private Optional<String> nextBelow(String parent, int place) {
+        Optional<String> zone = hosts.zoneOf(parent);
+        Optional<String> neighbour = first(other -> other.isPresent() && other.equals(zone));
+        Optional<String> firstOfAZone = first(other -> other.isPresent() && !reachedZones.contains(other));
+        return (place == 0 ? neighbour : firstOfAZone)
+                .or(() -> firstOfAZone)
+                .or(() -> neighbour)
+                .or(() -> first(Optional::isEmpty));
+    }
+
+    private Optional<String> first(Predicate<Optional<String>> hasZone) {
+        return unplaced.stream()
+                .filter(node -> hasZone.test(hosts.zoneOf(node)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,203 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.PeerReport;
+
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.TopologyType;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Chooses the upstream from which each data node replicates.
+///
+/// ```
+///   Star:   0 ─► 1      Chain, master 0:  0 ─► 1 ─► 2        1 is down:  0 ─────► 2
+///           └──► 2
+///
+///   Tree:   0 ─► 1 ─► 3, 4                1 is down:  0 ─► 3, 4
+///           └──► 2 ─► 5, 6                            └──► 2 ─► 5, 6
+/// ```
+///
+/// [TreeLayout] positions each node; a chain is a tree with a fan-out of one. A node that cannot relay the replication
+/// stream keeps its position but is bypassed: its children use the nearest ancestor that can. An ancestor has all their
+/// data, so a partial sync works; a sibling might be behind them.
+///
+/// A relay must be synced and stable. But existing children stay with a reachable relay while it catches up, so a
+/// broken link near the root moves one node instead of moving the whole subtree twice. They stay only for the detection
+/// timeout, because they receive no writes meanwhile and may be needed for the quorum. Reattaching to a recovered relay
+/// waits until it needs no full sync: see [ReattachCheck].
+final class Upstreams {
+    private final ClusterView view;
+    private final ObservedNode master;
+
+    Upstreams(ClusterView view, ObservedNode master) {
+        this.view = view;
+        this.master = master;
+    }
+
+    /// Returns the desired upstream of each data node except the master, by node name.
+    Map<String, ObservedNode> byName() {
+        Map<String, ObservedNode> upstreams = new LinkedHashMap<>();
+        TreeLayout layout = layout();
+        for (ObservedNode node : view.observed().nodes()) {
+            if (!node.name().equals(master.name())) {
+                upstreams.put(node.name(), nearestRelay(node, layout));
+            }
+        }
+        return upstreams;
+    }
+
+    private TreeLayout layout() {
+        int lastOrdinal = SetIntent.ordinalOf(view.observed().nodes().getLast().name());
+        List<String> replicas = IntStream.range(0, Math.max(view.intent().replicas(), lastOrdinal + 1))
+                .mapToObj(view.intent()::name)
+                .filter(name -> !name.equals(master.name()))
+                .toList();
+        return switch (view.intent().topology()) {
+            case STAR -> new TreeLayout(master.name(), replicas, replicas.size(), Hosts.UNKNOWN);
+            case CHAIN -> new TreeLayout(master.name(), replicas, 1, Hosts.UNKNOWN);
+            case TREE ->
+                new TreeLayout(
+                        master.name(),
+                        replicas,
+                        view.intent().upkeep().maxFanOut(),
+                        view.observed().hosts());
+        };
+    }
+
+    /// Schedules a wakeup for when a data node becomes stable or its link times out, since no event signals either.
+    Optional<Action> nextCheck() {
+        if (view.intent().topology() == TopologyType.STAR) {
+            return Optional.empty();
+        }
+        Stream<Action.WaitUntil> stable = view.wantedNodes().stream()
+                .flatMap(node -> node.readySince().stream())
+                .map(since -> new Action.WaitUntil(since.plus(Deadlines.STABLE), "waiting for a node to be stable"));
+        Stream<Action.WaitUntil> cutOff = view.wantedNodes().stream()
+                .flatMap(node -> Stream.concat(cutOffAt(node).stream(), heartbeatTimeoutAt(node).stream()))
+                .map(at -> new Action.WaitUntil(at, "waiting for a node to get its link back"));
+        return Stream.concat(stable, cutOff)
+                .filter(wait -> wait.at().isAfter(view.now()))
+                .min(Comparator.comparing(Action.WaitUntil::at))
+                .map(Action.class::cast);
+    }
+
+    /// Returns when the node's upstream will have been silent for the detection timeout; empty if the link is healthy.
+    /// Heartbeats count too, because a link that drops packets appears up for a minute.
+    private Optional<Instant> cutOffAt(ObservedNode node) {
+        Optional<Instant> byLink =
+                view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
+        return Stream.concat(byLink.stream(), heartbeatTimeoutAt(node).stream()).min(Comparator.naturalOrder());
+    }
+
+    /// Returns when heartbeats from the node's upstream will have been missing for the detection timeout.
+    private Optional<Instant> heartbeatTimeoutAt(ObservedNode node) {
+        long timeoutMillis = view.intent().detectionTimeout().toMillis();
+        return view.fresh(node)
+                .flatMap(status -> status.peers().stream()
+                        .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
+                        .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
+                        .map(PeerReport::heardMillis)
+                        .max(Comparator.naturalOrder())
+                        .flatMap(millis -> timeoutAt(node, millis)));
+    }
+
+    /// @param silentMillis how long the upstream had been silent in the node's last status; negative if it was not
+    private Optional<Instant> timeoutAt(ObservedNode node, long silentMillis) {
+        Instant at = node.status().at().plus(view.intent().detectionTimeout()).minusMillis(silentMillis);
+        return silentMillis < 0 ? Optional.empty() : Optional.of(at);
+    }
+
+    /// Returns the polls and timers that detect when a replica may move back to its recovered parent in the
+    /// replication tree.
+    List<Action> reattachChecks() {
+        TreeLayout layout = layout();
+        return view.observed().nodes().stream()
+                .flatMap(node ->
+                        usableRelays(node, layout).flatMap(relay -> pendingReattach(node, relay, layout).stream()))
+                .flatMap(way -> way.nextCheck().stream())
+                .distinct()
+                .toList();
+    }
+
+    private ObservedNode nearestRelay(ObservedNode node, TreeLayout layout) {
+        return usableRelays(node, layout)
+                .filter(relay -> pendingReattach(node, relay, layout).isEmpty())
+                .findFirst()
+                .orElse(master);
+    }
+
+    private Stream<ObservedNode> usableRelays(ObservedNode node, TreeLayout layout) {
+        return above(node, layout).filter(candidate -> isInService(candidate) && canRelayTo(candidate, node));
+    }
+
+    /// Returns the node's ancestors in the replication tree, nearest first.
+    private Stream<ObservedNode> above(ObservedNode node, TreeLayout layout) {
+        return Stream.iterate(layout.above(node.name()), Optional::isPresent, above -> above.flatMap(layout::above))
+                .flatMap(above -> above.flatMap(view.observed()::node).stream());
+    }
+
+    /// Returns the pending reattach check if the node bypasses `relay` and cannot move back to it yet.
+    private Optional<ReattachCheck> pendingReattach(ObservedNode node, ObservedNode relay, TreeLayout layout) {
+        // Check that the replica's current upstream still feeds it. A link counts as down during a full sync, so use
+        // heartbeats then.
+        boolean isServed = view.fresh(node)
+                .filter(status -> status.link().status() == LinkStatus.SYNC
+                        ? !missesHeartbeats(node)
+                        : view.isSynced(status) && !isCutOff(node))
+                .isPresent();
+        return isServed && above(relay, layout).anyMatch(higher -> follows(node, higher))
+                ? Optional.of(new ReattachCheck(view, node, relay)).filter(way -> !way.canReattach())
+                : Optional.empty();
+    }
+
+    private boolean isCutOff(ObservedNode node) {
+        return cutOffAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
+    }
+
+    private boolean missesHeartbeats(ObservedNode node) {
+        return heartbeatTimeoutAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
+    }
+
+    private static boolean follows(ObservedNode node, ObservedNode upstream) {
+        return node.status()
+                .known()
+                .flatMap(known -> known.link().upstream())
+                .equals(upstream.address().map(Address::toString));
+    }
+
+    private boolean isInService(ObservedNode node) {
+        return view.intent().wants(node.name())
+                && !node.deleting()
+                && !view.intent().fences(node.name());
+    }
+
+    private boolean canRelayTo(ObservedNode candidate, ObservedNode node) {
+        // Do not use a replica as an upstream if it failed to apply the replication stream: it may be disconnected for
+        // minutes, along with every replica below it.
+        Optional<NodeStatus> status = view.fresh(candidate)
+                .filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply())
+                .filter(known -> !view.busyNodes().isBusyOrStalled(known));
+        if (status.isEmpty() || candidate.address().isEmpty() || isCutOff(candidate)) {
+            return false;
+        }
+        boolean isStable = candidate
+                .readySince()
+                .filter(since -> !since.plus(Deadlines.STABLE).isAfter(view.now()))
+                .isPresent();
+        return follows(node, candidate) || (view.isSynced(status.get()) && isStable);
+    }
+}

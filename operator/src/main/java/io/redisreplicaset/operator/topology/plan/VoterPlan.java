@@ -1,0 +1,153 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Plans the next voter change. It proposes only changes that can commit now, one voter at a time if possible.
+///
+/// - A voter whose disk was lost is replaced by the new node with its name, once that is synced. This is a single
+///   change, so the voter count never dips and the majority for detecting an isolated master stays the same.
+/// - A desired node becomes a voter once it is synced.
+/// - A scaled-down node is removed from the voters.
+final class VoterPlan {
+    private VoterPlan() {}
+
+    static Optional<EpochChangeRequest> nextChange(ClusterView view) {
+        if (view.record().unfinished().isPresent()) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        replacement(view),
+                        addition(view),
+                        removal(view),
+                        otherQuorum(view),
+                        allAtOnce(view, view.record().config()))
+                .flatMap(Optional::stream)
+                .filter(nextChange -> canBeCommitted(view, nextChange.group()))
+                .findFirst()
+                .map(nextChange -> nextChange);
+    }
+
+    private static boolean canBeCommitted(ClusterView view, VoterGroup group) {
+        return view.holders(group) >= group.writeQuorum();
+    }
+
+    private static Optional<EpochChangeRequest.ChangeVoters> replacement(ClusterView view) {
+        VoterGroup config = view.record().config();
+        for (Voter voter : config.voters()) {
+            Optional<Voter> successor = view.isGone(voter) ? syncedLearner(view, voter.name()) : Optional.empty();
+            if (successor.isPresent()) {
+                List<Voter> voters = new ArrayList<>(config.voters());
+                voters.set(voters.indexOf(voter), successor.get());
+                return Optional.of(new EpochChangeRequest.ChangeVoters(
+                        view.intent().groupOf(voters), voter.name() + " came back on another disk and is synced"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Combines all pending voter changes, for a set that lost too many voters for any single change to commit. This is
+    /// equally safe, because an election needs promises from both groups until the change commits.
+    private static Optional<EpochChangeRequest.ChangeVoters> allAtOnce(ClusterView view, VoterGroup group) {
+        List<Voter> voters = new ArrayList<>();
+        for (Voter voter : group.voters()) {
+            if (!isScaledAway(view, voter) || view.record().isMaster(voter.name())) {
+                voters.add(presentDisk(view, voter));
+            }
+        }
+        view.wantedNodes().stream()
+                .filter(node -> group.named(node.name()).isEmpty())
+                .filter(node -> !RollingUpdate.nextReplica(view).equals(Optional.of(node)))
+                .flatMap(node -> syncedLearner(view, node.name()).stream())
+                .forEach(voters::add);
+        boolean holdsMaster = voters.stream().anyMatch(voter -> view.record().isMaster(voter.name()));
+        VoterGroup next = holdsMaster ? view.intent().groupOf(voters) : group;
+        return next.isSameAs(group)
+                ? Optional.empty()
+                : Optional.of(new EpochChangeRequest.ChangeVoters(
+                        next, "several disks were lost, or nodes scaled away, at once"));
+    }
+
+    /// Returns the voter, or its synced replacement if its disk was lost.
+    private static Voter presentDisk(ClusterView view, Voter voter) {
+        return view.isGone(voter) ? syncedLearner(view, voter.name()).orElse(voter) : voter;
+    }
+
+    /// Proposes a voter group that can commit now, for when neither the current nor the pending group can.
+    static Optional<EpochChangeRequest> fallback(ClusterView view, VoterGroup pending) {
+        return allAtOnce(view, pending)
+                .filter(nextChange -> view.record().groups().stream().noneMatch(nextChange.group()::isSameAs))
+                .filter(nextChange -> canBeCommitted(view, nextChange.group()))
+                .map(nextChange -> nextChange);
+    }
+
+    private static Optional<EpochChangeRequest.ChangeVoters> addition(ClusterView view) {
+        VoterGroup config = view.record().config();
+        return view.wantedNodes().stream()
+                .filter(node -> config.named(node.name()).isEmpty())
+                // Skip the replica that the rolling update replaces next; it becomes a voter afterwards. Add all others
+                // now, because the update proceeds only while they are voters.
+                .filter(node -> !RollingUpdate.nextReplica(view).equals(Optional.of(node)))
+                .flatMap(node -> syncedLearner(view, node.name()).stream())
+                .findFirst()
+                .map(learner -> {
+                    List<Voter> voters = new ArrayList<>(config.voters());
+                    voters.add(learner);
+                    return new EpochChangeRequest.ChangeVoters(
+                            view.intent().groupOf(voters), learner.name() + " is synced");
+                });
+    }
+
+    private static Optional<EpochChangeRequest.ChangeVoters> removal(ClusterView view) {
+        return view.record().config().voters().stream()
+                .filter(voter -> isScaledAway(view, voter))
+                .filter(voter -> !view.record().isMaster(voter.name()))
+                .max(Comparator.comparing((Voter voter) -> !voter.isNamed())
+                        .thenComparingInt(voter -> voter.isNamed() ? SetIntent.ordinalOf(voter.name()) : 0))
+                .map(voter -> without(
+                        view,
+                        voter,
+                        voter.isNamed() ? voter.name() + " is scaled away" : "no node has disk " + voter.nodeId()));
+    }
+
+    /// Whether the voter was scaled down. One known only by node ID may still be any desired node that has not
+    /// responded.
+    private static boolean isScaledAway(ClusterView view, Voter voter) {
+        return voter.isNamed()
+                ? !view.intent().wants(voter.name())
+                : view.intent().names().stream()
+                        .allMatch(name -> view.fresh(name).isPresent());
+    }
+
+    static EpochChangeRequest.ChangeVoters without(ClusterView view, Voter leaving, String reason) {
+        List<Voter> voters = view.record().config().voters().stream()
+                .filter(voter -> !voter.equals(leaving))
+                .toList();
+        return new EpochChangeRequest.ChangeVoters(view.intent().groupOf(voters), reason);
+    }
+
+    private static Optional<EpochChangeRequest.ChangeVoters> otherQuorum(ClusterView view) {
+        VoterGroup config = view.record().config();
+        int wanted = view.intent().writeQuorumOf(config.size());
+        return wanted == config.writeQuorum()
+                ? Optional.empty()
+                : Optional.of(new EpochChangeRequest.ChangeVoters(
+                        view.intent().groupOf(config.voters()),
+                        "the write quorum changes from " + config.writeQuorum() + " to " + wanted));
+    }
+
+    private static Optional<Voter> syncedLearner(ClusterView view, String name) {
+        return view.fresh(name)
+                .filter(view::isSynced)
+                .filter(NodeStatus::intact)
+                .map(status -> new Voter(status.nodeId(), name));
+    }
+}

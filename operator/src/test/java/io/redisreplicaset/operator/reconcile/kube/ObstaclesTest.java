@@ -1,0 +1,58 @@
+package io.redisreplicaset.operator.reconcile.kube;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.resource.Obstacle;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ObstaclesTest {
+    private final List<String> emitted = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+    private int wakes;
+    private final Obstacles obstacles = new Obstacles(() -> now, emitted::add, () -> wakes++);
+    private final Obstacles.Source pods = obstacles.source("updating pods");
+
+    @Test
+    void a_failure_stands_until_its_own_source_succeeds_and_only_changes_request_a_reconcile() {
+        pods.end(List.of("denied"));
+        pods.end(List.of("denied"));
+        obstacles.source("updating PVCs").end(List.of());
+        assertThat(obstacles.current()).containsExactly(Obstacle.of("denied"));
+        assertThat(wakes).isEqualTo(1);
+
+        pods.end(List.of());
+
+        assertThat(obstacles.current()).isEmpty();
+        assertThat(wakes).isEqualTo(2);
+    }
+
+    @Test
+    void work_that_hangs_is_an_obstacle_until_it_ends() {
+        pods.begin();
+        assertThat(obstacles.current()).isEmpty();
+        assertThat(obstacles.nextReconcileAt(Instant.MAX)).isEqualTo(now.plus(Obstacles.SLOW));
+
+        now = now.plus(Obstacles.SLOW);
+        assertThat(obstacles.current()).hasSize(1);
+        assertThat(emitted)
+                .containsExactly(
+                        "updating pods: no answer from the API server. Check the API server and its admission webhooks");
+        assertThat(obstacles.nextReconcileAt(Instant.MAX)).isEqualTo(Instant.MAX);
+
+        pods.end(List.of());
+        assertThat(obstacles.current()).isEmpty();
+        assertThat(wakes).isEqualTo(1);
+    }
+
+    @Test
+    void a_retry_that_hangs_keeps_the_previous_failure() {
+        pods.end(List.of("failed calling webhook"));
+        pods.begin();
+        now = now.plus(Obstacles.SLOW);
+
+        assertThat(obstacles.current()).containsExactly(Obstacle.of("failed calling webhook"));
+    }
+}

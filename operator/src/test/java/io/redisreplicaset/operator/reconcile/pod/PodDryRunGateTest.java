@@ -1,0 +1,122 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.resource.Obstacle;
+import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
+import io.redisreplicaset.operator.topology.SetSketch;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class PodDryRunGateTest {
+    private static final Optional<String> TAKEN = Optional.empty();
+    private static final Optional<String> REFUSED = Optional.of("no");
+
+    private final SetSketch set = SetSketch.running(3);
+    private final Queue<Runnable> underWay = new ArrayDeque<>();
+    private final List<String> heard = new ArrayList<>();
+    private final PodDryRunGate trial = new PodDryRunGate(
+            () -> set.now,
+            underWay::add,
+            new Obstacles(() -> set.now, heard::add, () -> {}).source("trial"),
+            () -> heard.add("wake"));
+
+    private void run(Optional<String> answer, String... pods) {
+        trial.run(new PodDryRunGate.Question(set.revision, Set.of(pods)), () -> answer);
+    }
+
+    private static String reported(String refusal) {
+        return Obstacle.of(refusal).message();
+    }
+
+    private void answer() {
+        underWay.remove().run();
+    }
+
+    private Optional<Hold> hold() {
+        return trial.applyTo(set.intent()).upkeep().pace().hold();
+    }
+
+    @Test
+    void a_question_that_hangs_holds_the_update_and_nothing_else() {
+        run(TAKEN);
+        set.later(PodDryRunGate.RETRY.multipliedBy(9));
+        run(TAKEN);
+        assertThat(underWay).hasSize(1);
+        assertThat(hold()).contains(new Hold.Undecided());
+
+        answer();
+        run(TAKEN);
+
+        assertThat(hold()).isEmpty();
+        assertThat(heard).containsExactly("wake");
+        assertThat(underWay).isEmpty();
+    }
+
+    @Test
+    void a_refusal_is_reported_and_tried_again_a_while_after_it_came() {
+        run(REFUSED);
+        set.later(PodDryRunGate.RETRY.multipliedBy(2));
+        answer();
+        run(REFUSED);
+        assertThat(underWay).isEmpty();
+        assertThat(trial.nextReconcileAt(Instant.MAX)).isEqualTo(set.now.plus(PodDryRunGate.RETRY));
+
+        set.later(PodDryRunGate.RETRY);
+        run(REFUSED);
+        assertThat(hold()).contains(new Hold.Refused("no"));
+        assertThat(trial.nextReconcileAt(Instant.MAX)).isEqualTo(Instant.MAX);
+        answer();
+
+        assertThat(heard).containsExactly(reported("no"), "wake", reported("no"), "wake");
+    }
+
+    @Test
+    void an_answer_about_one_revision_says_nothing_about_the_next() {
+        run(TAKEN);
+        set.revision = "r2";
+        answer();
+
+        assertThat(hold()).contains(new Hold.Undecided());
+    }
+
+    @Test
+    void each_step_of_an_update_is_tried() {
+        run(TAKEN, "old-0", "old-1");
+        answer();
+
+        run(REFUSED, "old-0", "new-1");
+
+        assertThat(hold()).contains(new Hold.Undecided());
+        assertThat(underWay).hasSize(1);
+    }
+
+    @Test
+    void a_yes_is_asked_for_again_while_the_update_waits() {
+        run(TAKEN);
+        answer();
+        set.later(PodDryRunGate.RECHECK);
+
+        run(REFUSED);
+        answer();
+
+        assertThat(hold()).contains(new Hold.Refused("no"));
+    }
+
+    @Test
+    void a_trial_that_breaks_is_told_as_a_refusal() {
+        trial.run(new PodDryRunGate.Question(set.revision, Set.of()), () -> {
+            throw new IllegalStateException("broken");
+        });
+        answer();
+
+        assertThat(heard).containsExactly(reported("the pod dry run failed: broken"), "wake");
+    }
+}

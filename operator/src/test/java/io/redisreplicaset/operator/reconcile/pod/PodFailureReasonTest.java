@@ -1,0 +1,190 @@
+package io.redisreplicaset.operator.reconcile.pod;
+import io.redisreplicaset.operator.reconcile.TestPods;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.redisreplicaset.operator.topology.model.NodeFailure;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class PodFailureReasonTest {
+    @Test
+    void a_failed_restore_is_named_as_such_also_while_it_is_retried() {
+        ContainerStatus failed = crashed("CrashLoopBackOff", 1, "Error", "a.rdb: No such file or directory")
+                .getStatus()
+                .getContainerStatuses()
+                .getFirst()
+                .edit()
+                .withName("transfer")
+                .build();
+
+        for (ContainerStatus restore : List.of(failed, runningAgain(failed).build())) {
+            Pod pod = waiting("PodInitializing", null);
+            pod.getStatus().setInitContainerStatuses(List.of(restore));
+
+            assertThat(PodFailureReason.of(pod))
+                    .contains(new NodeFailure(
+                            "cache-1 cannot restore the backup: it exited with code 1: a.rdb: No such file or" + " directory",
+                            true));
+        }
+    }
+
+    /// Otherwise a new set would create its other pods during a restart of the first.
+    @Test
+    void a_refusal_stands_during_a_restart_until_the_startup_probe_passes() {
+        Pod crashed = crashed("CrashLoopBackOff", 1, "Error", "no");
+        ContainerStatus node = crashed.getStatus().getContainerStatuses().getFirst();
+
+        assertThat(PodFailureReason.of(with(runningAgain(node).withStarted(false))))
+                .isEqualTo(PodFailureReason.of(crashed));
+        assertThat(PodFailureReason.of(with(runningAgain(node).withStarted(true))))
+                .isEmpty();
+    }
+
+    @Test
+    void only_a_program_that_gave_up_by_itself_refuses_to_run() {
+        assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 1, "Error", "no")))
+                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isTrue());
+        assertThat(PodFailureReason.of(crashed("CrashLoopBackOff", 137, "Error", "")))
+                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isFalse());
+        assertThat(PodFailureReason.of(waiting("ImagePullBackOff", null)))
+                .hasValueSatisfying(trouble -> assertThat(trouble.isRefusal()).isFalse());
+    }
+
+    @Test
+    void a_running_pod_has_none() {
+        assertThat(trouble(TestPods.running("cache-1"))).isEmpty();
+    }
+
+    @Test
+    void a_pod_on_its_way_has_none() {
+        assertThat(trouble(TestPods.created("cache-1"))).isEmpty();
+        assertThat(trouble(waiting("ContainerCreating", null))).isEmpty();
+    }
+
+    @Test
+    void a_node_that_refuses_its_configuration_is_quoted() {
+        assertThat(trouble(crashed("CrashLoopBackOff", 1, "Error", "starting\nrrs-node: maxmemory: no such unit\n")))
+                .contains("cache-1 exited with code 1: rrs-node: maxmemory: no such unit");
+    }
+
+    @Test
+    void a_container_of_the_template_is_named_unless_it_has_done_its_work() {
+        Pod pod = waiting("PodInitializing", null);
+        var failed = crashed("CrashLoopBackOff", 2, "Error", "no route")
+                .getStatus()
+                .getContainerStatuses()
+                .getFirst();
+        pod.getStatus()
+                .getInitContainerStatuses()
+                .add(failed.edit()
+                        .withName("done")
+                        .withNewState()
+                        .withNewTerminated()
+                        .withExitCode(0)
+                        .endTerminated()
+                        .endState()
+                        .build());
+        assertThat(trouble(pod)).isEmpty();
+
+        pod.getStatus()
+                .getInitContainerStatuses()
+                .add(failed.edit().withName("warm").build());
+        assertThat(trouble(pod)).contains("cache-1 has a container warm that exited with code 2: no route");
+    }
+
+    @Test
+    void a_node_that_needs_more_memory_than_it_may_have_says_so() {
+        assertThat(trouble(crashed("CrashLoopBackOff", 137, "OOMKilled", "saved a snapshot")))
+                .contains("cache-1 was killed by signal 9, OOMKilled. Raise its memory limit");
+    }
+
+    @Test
+    void the_same_reason_is_the_same_sentence_however_long_the_kubelet_waits() {
+        Pod first = crashed("CrashLoopBackOff", 1, "Error", "no");
+        Pod later = new PodBuilder(first)
+                .editStatus()
+                .editFirstContainerStatus()
+                .withRestartCount(9)
+                .endContainerStatus()
+                .endStatus()
+                .build();
+
+        assertThat(trouble(later)).isEqualTo(trouble(first));
+    }
+
+    @Test
+    void an_image_that_cannot_be_had_is_named() {
+        assertThat(trouble(waiting("ImagePullBackOff", "Back-off pulling image \"node:9\"")))
+                .contains("cache-1 cannot be started: ImagePullBackOff: Back-off pulling image \"node:9\"."
+                        + " Check the image's name and spec.podTemplate.imagePullSecrets");
+    }
+
+    @Test
+    void a_pod_that_finds_no_host_says_why() {
+        Pod pod = new PodBuilder(TestPods.created("cache-1"))
+                .editStatus()
+                .addNewCondition()
+                .withType("PodScheduled")
+                .withStatus("False")
+                .withMessage("0/3 nodes are available: 3 Insufficient memory.")
+                .endCondition()
+                .endStatus()
+                .build();
+
+        assertThat(trouble(pod))
+                .contains("cache-1 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory."
+                        + " Add capacity, or change the set's resources, placement or StorageClass");
+    }
+
+    @Test
+    void a_pod_that_is_on_its_way_out_is_nobodys_trouble() {
+        assertThat(trouble(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
+                .isEmpty();
+    }
+
+    private static ContainerStatusBuilder runningAgain(ContainerStatus container) {
+        return container.edit().withNewState().withNewRunning().endRunning().endState();
+    }
+
+    private static Optional<String> trouble(Pod pod) {
+        return PodFailureReason.of(pod).map(NodeFailure::sentence);
+    }
+
+    private static Pod waiting(String reason, @Nullable String message) {
+        return with(new ContainerStatusBuilder()
+                .withName("node")
+                .withNewState()
+                .withNewWaiting(message, reason)
+                .endState());
+    }
+
+    private static Pod crashed(String reason, int exitCode, String why, @Nullable String message) {
+        return with(new ContainerStatusBuilder()
+                .withName("node")
+                .withNewState()
+                .withNewWaiting("back-off 40s restarting failed container", reason)
+                .endState()
+                .withNewLastState()
+                .withNewTerminated()
+                .withExitCode(exitCode)
+                .withReason(why)
+                .withMessage(message)
+                .endTerminated()
+                .endLastState());
+    }
+
+    private static Pod with(ContainerStatusBuilder container) {
+        return new PodBuilder(TestPods.created("cache-1"))
+                .editStatus()
+                .withContainerStatuses(container.build())
+                .endStatus()
+                .build();
+    }
+}

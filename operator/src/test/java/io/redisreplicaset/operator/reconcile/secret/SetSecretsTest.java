@@ -1,0 +1,101 @@
+package io.redisreplicaset.operator.reconcile.secret;
+import io.redisreplicaset.operator.reconcile.FakeSecrets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SetSecretsTest {
+    private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
+    private final FakeSecrets api = new FakeSecrets();
+    private final Map<String, Secret> stored = api.stored;
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+
+    private SetSecrets ofANewOperator() {
+        return new SetSecrets(set, api.client(), () -> now, new OperatorMetrics(new SimpleMeterRegistry()));
+    }
+
+    @Test
+    void a_refused_secret_stops_changes_of_the_profile_and_not_the_pass() {
+        assertThat(ofANewOperator().refresh(set)).isEmpty();
+        stored.remove("cache-auth");
+        api.refusesWrites = true;
+        SetSecrets secrets = ofANewOperator();
+
+        assertThat(secrets.refresh(set)).containsExactly("exceeded quota");
+        assertThat(secrets.setPasswords()).hasSize(1);
+        assertThatThrownBy(secrets::desired).hasMessage("exceeded quota");
+        assertThat(secrets.refresh(set)).as("not asked again at once").isEmpty();
+
+        api.refusesWrites = false;
+        now = now.plusSeconds(5);
+        assertThat(secrets.refresh(set)).isEmpty();
+        assertThat(secrets.desired().passwords()).containsKey("default");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cache-auth, 255, 32", "cache-auth, 120, 513", "cache-internal, 255, 32", "cache-internal, 120, 513"})
+    void a_password_that_no_node_would_start_with_is_told_of_and_begins_no_rotation(String name, int octet, int count) {
+        SetSecrets secrets = ofANewOperator();
+        assertThat(secrets.refresh(set)).isEmpty();
+        byte[] unfit = new byte[count];
+        Arrays.fill(unfit, (byte) octet);
+        Objects.requireNonNull(stored.get(name))
+                .setData(Map.of("password", Base64.getEncoder().encodeToString(unfit)));
+        now = now.plusSeconds(60);
+
+        assertThat(secrets.refresh(set)).singleElement().asString().startsWith("Secret " + name + "[password]: wanted");
+        assertThat(secrets.desired().passwords().size()
+                        + secrets.desired().setPassword().stream().count())
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, yes", "3, "})
+    void a_missing_profile_announces_the_master_port_only_in_a_set_that_never_started(long epoch, String announces) {
+        set.setStatus(set.getStatus().toBuilder().epoch(epoch).build());
+        SetSecrets secrets = ofANewOperator();
+
+        assertThat(secrets.refresh(set)).isEmpty();
+
+        assertThat(secrets.stored().config().get("replicaset-sentinel-announce-master-port"))
+                .isEqualTo(announces);
+    }
+
+    @Test
+    void without_a_password_for_the_nodes_a_refusal_ends_the_pass() {
+        api.refusesWrites = true;
+
+        assertThatThrownBy(() -> ofANewOperator().refresh(set)).hasMessage("exceeded quota");
+    }
+
+    @Test
+    void a_hand_made_connection_secret_is_told_of_and_not_waited_for() {
+        Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty(), Optional.empty());
+        foreign.getMetadata().setOwnerReferences(List.of());
+        foreign.getMetadata().setLabels(Map.of());
+        stored.put("cache-connection", foreign);
+        SetSecrets secrets = ofANewOperator();
+
+        List<String> told = secrets.refresh(set);
+
+        assertThat(secrets.isPublished()).isTrue();
+        assertThat(told).containsExactly("Secret cache-connection is not owned by this set, so the password is not written" + " to it");
+    }
+}

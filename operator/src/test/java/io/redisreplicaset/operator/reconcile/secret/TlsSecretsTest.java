@@ -1,0 +1,153 @@
+package io.redisreplicaset.operator.reconcile.secret;
+import io.redisreplicaset.operator.reconcile.FakeSecrets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.TestCertificates;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class TlsSecretsTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final RedisReplicaSet OWN = SpecYaml.set("cache", "tls: {}");
+    private static final RedisReplicaSet THEIRS = SpecYaml.set("cache", "tls: {secretName: mine}");
+    private static final RedisReplicaSet LABELLED =
+            SpecYaml.set("cache", "{tls: {}, inheritedMetadata: {labels: {team: shop}, annotations: {cost: center}}}");
+
+    private final FakeSecrets api = new FakeSecrets();
+    private final Credentials mine = new TestCertificates(NOW).issue();
+
+    private TlsSecrets readByANewOperator(RedisReplicaSet set, Instant now) {
+        TlsSecrets secrets =
+                new TlsSecrets(new NamedSecrets(api.client(), new OperatorMetrics(new SimpleMeterRegistry())));
+        secrets.read(set, false, now);
+        return secrets;
+    }
+
+    private TlsSecrets runningWithMine() {
+        api.stored.put("mine", TlsSecret.holding(THEIRS, "mine", mine.files()));
+        return readByANewOperator(THEIRS, NOW);
+    }
+
+    @Test
+    void a_second_operator_finds_all_made_and_writes_nothing() {
+        TlsSecrets first = readByANewOperator(OWN, NOW);
+        api.refusesWrites = true;
+
+        TlsSecrets second = readByANewOperator(OWN, NOW.plusSeconds(60));
+
+        assertThat(api.stored).containsOnlyKeys("cache-tls-ca", "cache-tls-nodes");
+        assertThat(second.isUsable()).isTrue();
+        assertThat(second.wanted()).isEqualTo(first.deployed());
+    }
+
+    @Test
+    void existing_secrets_follow_the_inherited_metadata_and_keep_their_keys() {
+        TlsSecrets secrets = readByANewOperator(OWN, NOW);
+        Optional<Credentials> before = secrets.deployed();
+
+        secrets.read(LABELLED, false, NOW);
+
+        assertThat(api.stored.values()).hasSize(2).allSatisfy(secret -> {
+            assertThat(secret.getMetadata().getLabels()).containsEntry("team", "shop");
+            assertThat(secret.getMetadata().getAnnotations()).containsEntry("cost", "center");
+        });
+
+        secrets.read(OWN, false, NOW);
+
+        assertThat(api.stored.values()).allSatisfy(secret -> {
+            assertThat(secret.getMetadata().getLabels()).doesNotContainKey("team");
+            assertThat(secret.getMetadata().getAnnotations()).isEmpty();
+        });
+        assertThat(secrets.deployed()).isEqualTo(before);
+    }
+
+    @Test
+    void refused_metadata_is_reported_and_the_certificate_stays_in_use() {
+        Optional<Credentials> before = readByANewOperator(OWN, NOW).deployed();
+        api.refusesWrites = true;
+
+        TlsSecrets secrets = readByANewOperator(LABELLED, NOW);
+
+        assertThat(secrets.refusal().orElseThrow()).contains("did not get spec.inheritedMetadata", "exceeded quota");
+        assertThat(secrets.deployed()).isEqualTo(before);
+    }
+
+    @Test
+    void a_secret_that_is_missing_from_the_start_is_told_and_nothing_is_written() {
+        TlsSecrets secrets = readByANewOperator(THEIRS, NOW);
+
+        assertThat(secrets.refusal()).contains("spec.tls.secretName: wanted a Secret mine, got none");
+        assertThat(secrets.isUsable()).isFalse();
+        assertThat(api.stored).isEmpty();
+    }
+
+    @Test
+    void a_secret_that_breaks_reaches_no_node_and_leaves_even_a_new_operator_its_links() {
+        runningWithMine();
+        api.stored.put("mine", TlsSecret.holding(THEIRS, "mine", Map.of("tls.crt", "oops")));
+
+        TlsSecrets secrets = readByANewOperator(THEIRS, NOW);
+
+        assertThat(secrets.refusal()).isPresent();
+        assertThat(secrets.deployed()).contains(mine);
+        assertThat(secrets.context()).isPresent();
+        assertThat(secrets.isUsable()).isFalse();
+    }
+
+    @Test
+    void the_secret_of_the_nodes_comes_back_as_it_was() {
+        TlsSecrets secrets = runningWithMine();
+        api.stored.clear();
+
+        secrets.read(THEIRS, false, NOW);
+
+        assertThat(TlsSecret.files(api.stored.getOrDefault("cache-tls-nodes", new Secret())))
+                .isEqualTo(mine.files());
+    }
+
+    @Test
+    void a_secret_of_that_name_that_is_somebody_elses_is_left_alone() {
+        Secret foreign = TlsSecret.holding(OWN, "cache-tls-ca", Map.of());
+        foreign.getMetadata().setOwnerReferences(List.of());
+        foreign.getMetadata().setLabels(Map.of());
+        api.stored.put("cache-tls-ca", foreign);
+
+        assertThat(readByANewOperator(OWN, NOW).refusal()).contains("Secret cache-tls-ca already exists and is not owned by this set");
+        assertThat(api.stored).containsOnly(Map.entry("cache-tls-ca", foreign));
+    }
+
+    @Test
+    void an_orphaned_authority_is_adopted_with_its_key() {
+        readByANewOperator(OWN, NOW);
+        Secret orphan = Objects.requireNonNull(api.stored.get("cache-tls-ca"));
+        orphan.getMetadata().setOwnerReferences(List.of());
+
+        assertThat(readByANewOperator(OWN, NOW).refusal()).isEmpty();
+        Secret adopted = Objects.requireNonNull(api.stored.get("cache-tls-ca"));
+        assertThat(adopted.hasOwnerReferenceFor(OWN)).isTrue();
+        assertThat(adopted.getData()).isEqualTo(orphan.getData());
+    }
+
+    @Test
+    void the_way_back_to_plain_keeps_a_certificate_that_is_valid_and_replaces_one_that_has_ended() {
+        RedisReplicaSet plain = SpecYaml.set("cache", "{}");
+        Instant later = mine.notAfter().plusSeconds(1);
+        runningWithMine();
+
+        assertThat(readByANewOperator(plain, NOW).wanted()).contains(mine);
+        assertThat(readByANewOperator(plain, later).wanted().orElseThrow().isValid(later))
+                .isTrue();
+    }
+}

@@ -1,0 +1,17 @@
+package io.redisreplicaset.operator.reconcile.service;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.junit.jupiter.api.Test;
+
+final class ChildObjectsTest {
+    @Test
+    void a_dead_webhook_is_a_refusal_that_lasts_and_a_conflict_is_not() {
+        assertThat(ApiErrors.isLasting(new KubernetesClientException("failed calling webhook", 500, null)))
+                .isTrue();
+        assertThat(ApiErrors.isLasting(new KubernetesClientException("conflict", 409, null)))
+                .isFalse();
+    }
+}

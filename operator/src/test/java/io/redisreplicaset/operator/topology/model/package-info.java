@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.operator.topology.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,369 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class RollingUpdateTest {
+    /// A set whose nodes all run revision r1, with an update to r2 desired and recorded.
+    private static SetSketch updating(int nodes) {
+        SetSketch set = SetSketch.running(nodes);
+        set.revision = "r2";
+        return set.record(record -> record.withUpdatingTo(Optional.of("r2")));
+    }
+
+    private static Plan plan(SetSketch set) {
+        ClusterView view = set.view();
+        ObservedNode master = view.observed()
+                .node(view.record().master().orElseThrow().node().name())
+                .orElseThrow();
+        return RollingUpdate.plan(view, master);
+    }
+
+    private static List<String> deleted(SetSketch set) {
+        return plan(set).actions().stream()
+                .flatMap(action ->
+                        action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
+                .toList();
+    }
+
+    private static List<Reason> events(Plan plan) {
+        return plan.actions().stream()
+                .flatMap(action -> switch (action) {
+                    case Action.SaveRecord save -> save.events().stream();
+                    case Action.Emit emit -> Stream.of(emit);
+                    default -> Stream.<Action.Emit>empty();
+                })
+                .map(Action.Emit::reason)
+                .toList();
+    }
+
+    @Test
+    void a_set_at_its_revision_is_left_alone() {
+        assertThat(plan(SetSketch.running(3)).actions()).isEmpty();
+    }
+
+    @Test
+    void the_beginning_is_written_down_before_a_node_is_touched() {
+        SetSketch set = SetSketch.running(3);
+        set.revision = "r2";
+
+        Plan plan = plan(set);
+
+        assertThat(plan.actions()).hasSize(1);
+        Action.SaveRecord save = (Action.SaveRecord) plan.actions().getFirst();
+        assertThat(save.record().updatingTo()).contains("r2");
+        assertThat(events(plan)).containsExactly(Reason.ROLLING_UPDATE_STARTED);
+    }
+
+    @Test
+    void replicas_go_first_from_the_highest_ordinal_down_one_at_a_time() {
+        assertThat(deleted(updating(3))).containsExactly("cache-2");
+        assertThat(deleted(updating(3).with(2, node -> node.revision = "r2"))).containsExactly("cache-1");
+    }
+
+    @Test
+    void the_next_one_waits_until_all_others_serve() {
+        assertThat(deleted(updating(3).with(1, node -> node.synced = false))).isEmpty();
+        assertThat(deleted(updating(3).with(1, NodeSketch::silent))).isEmpty();
+        assertThat(deleted(updating(3).with(1, node -> node.deleting = true))).isEmpty();
+        assertThat(deleted(updating(3).without(1))).isEmpty();
+    }
+
+    @Test
+    void a_new_node_that_can_not_apply_its_masters_writes_halts_the_update_at_once_and_says_why() {
+        // The node has since completed a full sync, and is synced and intact again.
+        SetSketch set = updating(3).with(2, node -> {
+            node.revision = "r2";
+            node.upstreamError = "could not apply 'hset' of its master: unknown command 'HSET'";
+        });
+
+        assertThat(plan(set).actions())
+                .containsExactly(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        "cache-2 could not apply 'hset' of its master: unknown command 'HSET'; the update" + " is halted until this is fixed",
+                        "cache-2"));
+    }
+
+    @Test
+    void no_master_hands_over_to_a_node_that_could_not_apply_its_writes() {
+        SetSketch set = updating(3)
+                .with(1, node -> node.revision = "r2")
+                .with(2, node -> node.revision = "r2")
+                .with(2, node -> node.upstreamError = "could not apply 'hset' of its master");
+
+        assertThat(plan(set).wish()).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+    }
+
+    @Test
+    void the_revision_that_mends_it_reaches_the_nodes_that_failed_first() {
+        SetSketch set = updating(4);
+        for (int failed : new int[] {1, 2}) {
+            set.with(failed, node -> {
+                node.upstreamError = "could not apply 'hset' of its master";
+                node.intact = false;
+                node.synced = false;
+            });
+        }
+
+        assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    @Test
+    void the_next_one_waits_until_the_others_have_been_stable_for_a_while() {
+        SetSketch set = updating(3).with(1, node -> node.readySince = Optional.of(SetSketch.NOW));
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(deleted(set.later(Deadlines.STABLE))).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_node_that_clients_may_still_be_led_to_stays() {
+        SetSketch set = updating(3).clientsLedTo("cache-0", Deadlines.ENDPOINT_PROPAGATION.minusMillis(1));
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(deleted(set.later(Duration.ofMillis(1)))).containsExactly("cache-2");
+    }
+
+    @Test
+    void the_next_one_waits_until_the_others_have_their_votes() {
+        SetSketch set = updating(3);
+        set.record(record -> record.withVoters(set.groupOf(0, 2), Optional.empty()));
+
+        assertThat(deleted(set)).isEmpty();
+    }
+
+    @Test
+    void the_next_one_waits_until_a_change_of_voters_is_committed() {
+        SetSketch set = updating(3);
+        set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
+
+        assertThat(deleted(set)).isEmpty();
+    }
+
+    @Test
+    void a_replica_that_does_not_serve_itself_is_replaced_all_the_same() {
+        assertThat(deleted(updating(3).with(2, node -> node.synced = false))).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_replica_that_comes_back_from_a_failure_is_waited_for() {
+        SetSketch set = updating(3).with(2, node -> {
+            node.synced = false;
+            node.intact = false;
+            node.seenSince = SetSketch.NOW.minusSeconds(5);
+        });
+        assertThat(deleted(set)).isEmpty();
+
+        set.node(2).upstreamError = "could not apply 'set' of its master";
+        assertThat(deleted(set)).as("what it cannot do the next revision may").containsExactly("cache-2");
+    }
+
+    @Test
+    void a_voter_that_will_lose_its_disk_loses_its_vote_first() {
+        SetSketch set = updating(3);
+        set.persistent = false;
+
+        Plan plan = plan(set);
+
+        assertThat(plan.actions()).isEmpty();
+        EpochChangeRequest.ChangeVoters wish =
+                (EpochChangeRequest.ChangeVoters) plan.wish().orElseThrow();
+        assertThat(wish.group().nodeIds()).containsExactlyInAnyOrder("disk-0", "disk-1");
+    }
+
+    @Test
+    void in_mode_async_a_disk_may_go_with_its_vote() {
+        SetSketch set = updating(3).async();
+        set.persistent = false;
+
+        assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    @Test
+    void the_master_is_relieved_when_all_others_are_done() {
+        SetSketch set = updating(3).with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
+
+        Plan plan = plan(set);
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(plan.wish())
+                .contains(new EpochChangeRequest.Switchover(Optional.empty(), "rolling update of the master's node"));
+    }
+
+    @Test
+    void the_only_node_is_replaced_where_its_disk_stays() {
+        assertThat(deleted(updating(1))).containsExactly("cache-0");
+    }
+
+    @Test
+    void the_only_node_is_not_replaced_where_its_data_would_be_lost() {
+        SetSketch set = updating(1);
+        set.persistent = false;
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+    }
+
+    @Test
+    void the_end_is_written_down_when_all_serve() {
+        SetSketch set = updating(2).with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
+
+        Plan plan = plan(set);
+
+        assertThat(((Action.SaveRecord) plan.actions().getFirst()).record().updatingTo())
+                .isEmpty();
+        assertThat(events(plan)).containsExactly(Reason.ROLLING_UPDATE_COMPLETED);
+    }
+
+    @Test
+    void the_end_waits_for_the_last_one_to_serve() {
+        SetSketch set = updating(2)
+                .with(0, node -> node.revision = "r2")
+                .with(1, node -> node.revision = "r2")
+                .with(1, node -> node.synced = false);
+        set.node(1).seenSince = SetSketch.NOW;
+
+        assertThat(plan(set).actions()).isEmpty();
+    }
+
+    @Test
+    void a_replica_that_refuses_the_new_configuration_halts_the_update_at_once_and_in_its_own_words() {
+        SetSketch set = SetSketch.running(3).record(record -> record.withUpdatingTo(Optional.of("r2")));
+        set.revision = "r2";
+        set.node(2).refusesToRun("tls-port: wanted 0").revision = "r2";
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(plan(set).actions())
+                .containsExactly(Action.emit(
+                        Reason.ROLLING_UPDATE_HALTED,
+                        "cache-2 ended with code 1: tls-port: wanted 0; the update is halted until it is " + "healthy",
+                        "cache-2"));
+    }
+
+    @Test
+    void a_replaced_node_that_does_not_come_to_serve_halts_the_update_and_is_told_of() {
+        SetSketch set = updating(3).with(2, node -> node.revision = "r2").with(2, node -> node.synced = false);
+        set.node(2).seenSince = SetSketch.NOW;
+        assertThat(events(plan(set))).isEmpty();
+
+        set.later(Deadlines.UPDATE_STEP);
+        for (int i = 0; i < 3; i++) {
+            set.node(i).askedAt = set.now;
+        }
+
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+        assertThat(deleted(set)).isEmpty();
+    }
+
+    @Test
+    void an_update_that_was_taken_back_before_a_node_was_touched_comes_to_its_end() {
+        SetSketch set = updating(3);
+        set.revision = SetSketch.REVISION;
+
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_COMPLETED);
+    }
+
+    @Test
+    void a_newer_revision_in_the_middle_of_an_update_begins_it_anew() {
+        SetSketch set = updating(3).with(2, node -> node.revision = "r2");
+        set.revision = "r3";
+
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_STARTED);
+    }
+
+    /// A larger memory request fitted on one Kubernetes node but not on the next, and was rolled back.
+    @Test
+    void the_way_back_begins_with_the_node_that_does_not_run() {
+        SetSketch set = updating(3).with(2, node -> node.revision = "r2");
+        set.node(1).findsNoHost().revision = "r2";
+        set.revision = "r3";
+        set.record(record -> record.withUpdatingTo(Optional.of("r3")));
+
+        assertThat(deleted(set)).containsExactly("cache-1");
+    }
+
+    @Test
+    void an_update_waits_without_a_word_while_its_pod_is_tried() {
+        SetSketch set = updating(3);
+        set.pace = MaintenanceIntent.DEFAULT
+                .withUpdateHeld(new RolloutGates.Hold.Undecided())
+                .pace();
+
+        assertThat(plan(set).actions()).isEmpty();
+    }
+
+    @Test
+    void an_update_that_is_held_touches_no_node_and_no_vote() {
+        SetSketch set = updating(3);
+        set.pace = MaintenanceIntent.DEFAULT
+                .withUpdateHeld(new RolloutGates.Hold.Refused("the pod is refused"))
+                .pace();
+
+        assertThat(plan(set).actions())
+                .containsExactly(Action.emit(Reason.ROLLING_UPDATE_HALTED, "the pod is refused"));
+        assertThat(RollingUpdate.nextReplica(set.view())).isEmpty();
+    }
+
+    @Test
+    void a_supervised_update_replaces_the_replicas_and_then_waits() {
+        SetSketch set = updating(3);
+        set.pace = new RolloutGates(false, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
+        assertThat(deleted(set)).containsExactly("cache-2");
+
+        set.with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
+        assertThat(plan(set).wish()).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.MASTER_UPDATE_WAITING);
+
+        set.pace = RolloutGates.DEFAULT;
+        assertThat(plan(set).wish()).containsInstanceOf(EpochChangeRequest.Switchover.class);
+    }
+
+    @Test
+    void the_others_must_have_been_ready_for_as_long_as_the_user_says() {
+        SetSketch set = updating(3);
+        set.pace = new RolloutGates(true, Duration.ofSeconds(61), Long.MAX_VALUE, Optional.empty());
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(deleted(set.later(Duration.ofSeconds(1)))).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_replica_that_lags_holds_the_update_and_is_asked_again_if_its_answer_is_the_older_one() {
+        SetSketch set = updating(3).with(1, node -> node.offset = 89);
+        set.pace = new RolloutGates(true, Deadlines.STABLE, 10, Optional.empty());
+        assertThat(plan(set).actions()).isEmpty();
+
+        set.node(1).askedAt = SetSketch.NOW.minusMillis(1);
+        assertThat(plan(set).actions()).containsExactly(new Action.PollStatus("cache-1"));
+
+        set.node(1).offset = 90;
+        assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_fenced_node_is_not_replaced() {
+        SetSketch set = updating(3);
+        set.fenced = Set.of("cache-2");
+        assertThat(deleted(set)).containsExactly("cache-1");
+
+        set.with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
+        assertThat(plan(set).wish()).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
+    }
+}

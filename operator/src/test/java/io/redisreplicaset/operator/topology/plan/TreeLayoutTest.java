@@ -1,0 +1,82 @@
+package io.redisreplicaset.operator.topology.plan;
+import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.TopologyType;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class TreeLayoutTest {
+    /// The ordinals of the replicas' upstreams, below the master 0.
+    ///
+    /// @param zones a letter for each node; `?` where its zone is not known
+    private static String shape(String zones, int fanOut, int... silent) {
+        SetSketch set = SetSketch.running(zones.length());
+        set.topology = TopologyType.TREE;
+        set.maxFanOut = fanOut;
+        Map<String, String> known = new HashMap<>();
+        for (int i = 0; i < zones.length(); i++) {
+            known.put(SetSketch.name(i), zones.substring(i, i + 1));
+        }
+        known.values().removeIf("?"::equals);
+        set.hosts = new Hosts(known, Map.of());
+        IntStream.of(silent).forEach(ordinal -> set.with(ordinal, NodeSketch::silent));
+        ClusterView view = set.view();
+        return new Upstreams(view, view.observed().nodes().getFirst())
+                .byName().values().stream()
+                        .map(upstream -> upstream.name().replace("cache-", ""))
+                        .collect(Collectors.joining());
+    }
+
+    @Test
+    void the_stream_enters_each_zone_once() {
+        assertThat(shape("abcabca", 2)).isEqualTo("030123");
+        assertThat(shape("abcabca", 3)).isEqualTo("000123");
+        assertThat(shape("abab", 1)).isEqualTo("201");
+    }
+
+    @Test
+    void one_zone_is_as_none() {
+        assertThat(shape("aaaaaaa", 2)).isEqualTo(shape("???????", 2)).isEqualTo("001122");
+    }
+
+    @Test
+    void a_pod_that_waits_for_a_host_moves_nobody() {
+        assertThat(shape("abcabca?", 2)).startsWith(shape("abcabca", 2));
+    }
+
+    @Test
+    void orphans_follow_the_node_above_the_dead_one_whatever_its_zone() {
+        assertThat(shape("abcabca", 2, 3)).isEqualTo("000120");
+    }
+
+    @Test
+    void no_spread_makes_a_needless_crossing_or_a_fan_out_too_wide() {
+        Random random = new Random(13);
+        for (int round = 0; round < 300; round++) {
+            int fanOut = 1 + random.nextInt(3);
+            String zones = random.ints(2 + random.nextInt(8), 'a', 'e')
+                    .mapToObj(Character::toString)
+                    .collect(Collectors.joining());
+            List<Integer> above =
+                    shape(zones, fanOut).chars().mapToObj(digit -> digit - '0').toList();
+
+            assertThat(IntStream.range(1, zones.length())
+                            .filter(node -> zones.charAt(node) != zones.charAt(above.get(node - 1)))
+                            .count())
+                    .as("%s by %d", zones, fanOut)
+                    .isEqualTo(zones.chars().distinct().count() - 1);
+            assertThat(above).allMatch(parent -> Collections.frequency(above, parent) <= fanOut);
+        }
+    }
+}

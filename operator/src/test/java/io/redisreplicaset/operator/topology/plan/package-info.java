@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.operator.topology.plan;
+
+import org.jspecify.annotations.NullMarked;
