@@ -180,12 +180,12 @@ final class ArchitectureTest {
                 .isEmpty();
     }
 
-    /// @param place maps a package name to its key in the table, or to "" if the table does not cover the package
+    /// @param tableKey maps a package name to its key in the table, or to "" if the table does not cover the package
     private static Map<String, Set<String>> forbiddenBy(
-            Map<String, Set<String>> mayImport, UnaryOperator<String> place) {
+            Map<String, Set<String>> mayImport, UnaryOperator<String> tableKey) {
         Map<String, Set<String>> forbidden = new TreeMap<>();
         for (JavaClass from : OURS) {
-            String home = place.apply(from.getPackageName());
+            String home = tableKey.apply(from.getPackageName());
             if (home.isEmpty()) {
                 continue;
             }
@@ -193,7 +193,7 @@ final class ArchitectureTest {
                     .as("a row for the package of %s", from.getName())
                     .containsKey(home);
             from.getDirectDependenciesFromSelf().forEach(dependency -> {
-                String target = place.apply(dependency.getTargetClass().getPackageName());
+                String target = tableKey.apply(dependency.getTargetClass().getPackageName());
                 if (!target.isEmpty()
                         && !target.equals(home)
                         && !mayImport.getOrDefault(home, Set.of()).contains(target)) {
@@ -240,7 +240,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void the_engine_leaves_files_to_the_threads_of_the_disk() {
+    void the_engine_leaves_file_io_to_the_disk_threads() {
         noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".engine..")

@@ -18,7 +18,7 @@ public final class FreePorts {
     private FreePorts() {}
 
     /// Returns the first of `count` consecutive free ports.
-    public static int inARow(int count) {
+    public static int findConsecutive(int count) {
         for (int attempt = 0; attempt < TRIES; attempt++) {
             int first = LOWEST + RANDOM.nextInt(PORTS - count);
             if (areFree(first, count)) {

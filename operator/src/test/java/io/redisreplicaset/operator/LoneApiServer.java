@@ -34,12 +34,12 @@ public final class LoneApiServer implements AutoCloseable {
     private final Deque<Process> processes = new ConcurrentLinkedDeque<>();
     private final Path directory;
     private final Config config;
-    private final Thread lastResort = new Thread(() -> processes.forEach(Process::destroyForcibly));
+    private final Thread shutdownHook = new Thread(() -> processes.forEach(Process::destroyForcibly));
 
     private LoneApiServer(Path etcd, Path apiServer, Path directory) throws IOException {
         this.directory = directory;
-        Runtime.getRuntime().addShutdownHook(lastResort);
-        int etcdPort = FreePorts.inARow(3);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
+        int etcdPort = FreePorts.findConsecutive(3);
         int peerPort = etcdPort + 1;
         int port = etcdPort + 2;
         String token = HexFormat.of().formatHex(new SecureRandom().generateSeed(16));
@@ -133,7 +133,7 @@ public final class LoneApiServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-        Runtime.getRuntime().removeShutdownHook(lastResort);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

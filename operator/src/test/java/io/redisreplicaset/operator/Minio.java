@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /// A real S3 server on loopback, with one bucket. `config/test/run` installs it.
 @NullMarked
-public record Minio(Process process, String endpoint, Path folder) implements AutoCloseable {
+public record Minio(Process process, String endpoint, Path workDirectory) implements AutoCloseable {
     public static final String BUCKET = "backups";
     public static final String KMS_KEY = "backup-key";
     public static final Map<String, String> KEYS =
@@ -24,21 +24,21 @@ public record Minio(Process process, String endpoint, Path folder) implements Au
 
     /// Starts MinIO, or skips the test if it is not installed.
     ///
-    /// @param folder the working directory; `certs/public.crt` and `certs/private.key` in it enable TLS
-    public static Minio start(Path folder) throws IOException {
+    /// @param workDirectory the working directory; `certs/public.crt` and `certs/private.key` in it enable TLS
+    public static Minio start(Path workDirectory) throws IOException {
         Assumptions.assumeTrue(
                 Pattern.compile(":")
                         .splitAsStream(System.getenv("PATH"))
                         .anyMatch(each -> Files.isExecutable(Path.of(each, "minio"))),
                 "backups to S3: no minio on the PATH; with micromamba, make test-all installs conda-forge's minio-server");
         // MinIO treats each subdirectory of its data directory as a bucket.
-        Files.createDirectories(folder.resolve("data").resolve(BUCKET));
-        int port = FreePorts.inARow(1);
+        Files.createDirectories(workDirectory.resolve("data").resolve(BUCKET));
+        int port = FreePorts.findConsecutive(1);
         ProcessBuilder command = new ProcessBuilder(
                         "minio", "server", "--address=127.0.0.1:" + port, "--certs-dir=certs", "data")
-                .directory(folder.toFile())
+                .directory(workDirectory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
+                .redirectOutput(workDirectory.resolve("log").toFile());
         command.environment()
                 .putAll(Map.of(
                         "MINIO_ROOT_USER",
@@ -54,13 +54,13 @@ public record Minio(Process process, String endpoint, Path folder) implements Au
                         "MINIO_KMS_SECRET_KEY",
                         KMS_KEY + ":" + Base64.getEncoder().encodeToString(new byte[32]),
                         "HOME",
-                        folder.toString()));
-        String scheme = Files.exists(folder.resolve("certs/public.crt")) ? "https" : "http";
-        Minio server = new Minio(command.start(), scheme + "://127.0.0.1:" + port, folder);
+                        workDirectory.toString()));
+        String scheme = Files.exists(workDirectory.resolve("certs/public.crt")) ? "https" : "http";
+        Minio server = new Minio(command.start(), scheme + "://127.0.0.1:" + port, workDirectory);
         try {
             await("minio")
                     .atMost(Duration.ofMinutes(1))
-                    .until(() -> Files.readString(folder.resolve("log")).contains("API: "));
+                    .until(() -> Files.readString(workDirectory.resolve("log")).contains("API: "));
         } catch (RuntimeException never) {
             server.close();
             throw never;
@@ -70,7 +70,7 @@ public record Minio(Process process, String endpoint, Path folder) implements Au
 
     /// The paths of all objects.
     public List<String> objects() throws IOException {
-        Path bucket = folder.resolve("data").resolve(BUCKET);
+        Path bucket = workDirectory.resolve("data").resolve(BUCKET);
         try (Stream<Path> files = Files.walk(bucket)) {
             return files.filter(file -> file.endsWith("xl.meta"))
                     .map(file -> bucket.relativize(file.getParent()).toString())

@@ -5,7 +5,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ public final class RealNode {
                 .pollInterval(ofMillis(20))
                 .pollDelay(ZERO)
                 .ignoreExceptions()
-                .until(() -> NodeTalk.ask(port, "PING").equals("PONG"));
+                .until(() -> TestNodeClient.ask(port, "PING").equals("PONG"));
         return this;
     }
 

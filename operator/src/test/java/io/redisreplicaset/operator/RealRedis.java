@@ -2,7 +2,7 @@ package io.redisreplicaset.operator;
 
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ public final class RealRedis implements AutoCloseable {
     }
 
     public String ask(String... words) throws IOException {
-        return NodeTalk.ask(port, words);
+        return TestNodeClient.ask(port, words);
     }
 
     /// Kills and restarts the server. It comes back empty unless the test made it save.

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /// `-Drrs.record=VERSION`. It never changes afterwards, so a failing test means that the code has broken upgrades.
 /// Until the first release, the recording of a SNAPSHOT version is used and may be regenerated.
 @NullMarked
-public record Recording(Path folder) {
+public record Recording(Path directory) {
     private static final Path ALL = new CommittedFile("operator/src/test/resources/releases").path();
 
     /// Returns the recording being written, or empty without `-Drrs.record`.
-    public static Optional<Recording> inTheMaking() {
+    public static Optional<Recording> inProgress() {
         return Optional.ofNullable(System.getProperty("rrs.record")).map(name -> new Recording(ALL.resolve(name)));
     }
 
     /// Returns one test per recorded release, or none with `-Drrs.record`.
     public static Stream<DynamicTest> each(ThrowingConsumer<Recording> test) throws IOException {
-        if (inTheMaking().isPresent()) {
+        if (inProgress().isPresent()) {
             return Stream.empty();
         }
         try (Stream<Path> directories = Files.list(ALL)) {
@@ -39,17 +39,17 @@ public record Recording(Path folder) {
 
     /// Writes `lines` to a file of the new recording. Does nothing without `-Drrs.record`.
     public static void offer(String file, List<String> lines) throws IOException {
-        Optional<Recording> recording = inTheMaking();
+        Optional<Recording> recording = inProgress();
         if (recording.isPresent()) {
-            Files.write(Files.createDirectories(recording.get().folder).resolve(file), lines);
+            Files.write(Files.createDirectories(recording.get().directory).resolve(file), lines);
         }
     }
 
     public String release() {
-        return folder.getFileName().toString();
+        return directory.getFileName().toString();
     }
 
     public List<String> lines(String file) throws IOException {
-        return Files.readAllLines(folder.resolve(file));
+        return Files.readAllLines(directory.resolve(file));
     }
 }

@@ -19,7 +19,7 @@ public final class Rules {
 
     /// The `sanitize-payload` flag. It is accepted but has no effect: RESTORE always validates its payload.
     private enum PayloadChecks {
-        UNSAID(""),
+        UNSPECIFIED(""),
         SKIPPED("skip-sanitize-payload"),
         WANTED("sanitize-payload");
 
@@ -34,7 +34,7 @@ public final class Rules {
     private final boolean allChannelsByDefault;
     private boolean isOn;
     private boolean needsNoPassword;
-    private PayloadChecks payloadChecks = PayloadChecks.UNSAID;
+    private PayloadChecks payloadChecks = PayloadChecks.UNSPECIFIED;
 
     /// The SHA-256 hash of each password, in hex.
     private final Set<String> passwords = new LinkedHashSet<>();
@@ -264,7 +264,7 @@ public final class Rules {
         if (needsNoPassword) {
             flags.add("nopass");
         }
-        if (payloadChecks != PayloadChecks.UNSAID) {
+        if (payloadChecks != PayloadChecks.UNSPECIFIED) {
             flags.add(payloadChecks.word);
         }
         return flags;

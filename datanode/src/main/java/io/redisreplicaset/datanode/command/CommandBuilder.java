@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds a [Command]. Its metadata is the single source for engine checks, ACL rules, COMMAND and HELP.
 public final class CommandBuilder {
-    private record Subcommand(CommandBuilder facts, CommandHandler handler) {}
+    private record Subcommand(CommandBuilder builder, CommandHandler handler) {}
 
     private final CommandGroup group;
     private final String name;
@@ -227,12 +227,12 @@ public static CommandBuilder define(CommandGroup group, String name, int arity, 
 
 
 
-    private Command build(String wholeName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
+    private Command build(String fullName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
         // A container command such as XINFO does not get its group's ACL category, because a rule for that category
         // would then apply to all of its subcommands.
         Set<Category> usual = handler == null ? Set.of() : itsGroup.categories();
         CommandSpec spec = new CommandSpec(
-                wholeName,
+                fullName,
                 arity,
                 flags,
                 keys,
@@ -254,7 +254,7 @@ public static CommandBuilder define(CommandGroup group, String name, int arity, 
                                 isInternal,
                                 usages)));
 Command command = new Command(spec, handler, declaration, replicates);
-for (Subcommand sub : subcommands) { String word = sub.facts().name; command.addSubcommand(word, sub.facts().build(name + "|" + word, group, sub.handler())); }
+for (Subcommand sub : subcommands) { String word = sub.builder().name; command.addSubcommand(word, sub.builder().build(name + "|" + word, group, sub.handler())); }
 return command;
     }
 }

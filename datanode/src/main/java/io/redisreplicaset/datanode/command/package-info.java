@@ -1,5 +1,5 @@
-/// The command framework: command metadata ([io.redisreplicaset.datanode.command.spec.CommandSpec]), the command table, the
-/// execution context ([io.redisreplicaset.datanode.command.Invocation]), and interfaces to the rest of the server.
+/// The command framework: command metadata ([io.redisreplicaset.datanode.command.spec.CommandSpec]), the command table,
+/// the execution context ([io.redisreplicaset.datanode.command.Invocation]), and interfaces to the rest of the server.
 ///
 /// Each command family is a subpackage. Families do not depend on each other, and `all` lists them. Commands run on the
 /// main thread and never block it. They write their reply, change the keyspace and record their changes; the engine

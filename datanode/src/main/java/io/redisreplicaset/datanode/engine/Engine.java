@@ -129,7 +129,7 @@ public final class Engine {
                         clientEviction,
                         () -> appliesUpstream || core.dataset().loadProgress().isUnderWay());
         Admission admission = new Admission(ports.state(), core.dataset().loadProgress(), writePath, memoryLimits, clientState.access(), eviction::evictIfNeeded);
-        this.node = new EngineNode(core, commands, ports, this::control, this::scripts);
+        this.node = new EngineServerContext(core, commands, ports, this::control, this::scripts);
         CommandTimeLimit timeLimit = new CommandTimeLimit(env, diagnostics.busy(), ports.membership().isMember()); this.dispatcher = new Dispatcher(env.clock(), writePath.propagation(), memoryLimits, node, expiry, admission, pause, monitors, timeLimit, serverClient);
         this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(env.clock(), diagnostics.stats(), writePath.replyGate(), memoryLimits, ports, pause, admission, new ServiceOfParked(), unblocked);
         this.blocked = new BlockedClients(diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits, clientState, dispatcher, parked, unblocked);
@@ -338,15 +338,15 @@ public final class Engine {
     }
 
     /// Replies to malformed input with a protocol error, and disconnects the client.
-    public void protocolError(Client client, String complaint) {
+    public void protocolError(Client client, String reason) {
         env.log()
-                .verbose("Protocol error (" + complaint + ") from client: id=" + client.id() + " addr="
+                .verbose("Protocol error (" + reason + ") from client: id=" + client.id() + " addr="
                         + client.connection().remoteAddress());
-        replies.error("ERR Protocol error: " + complaint);
+        replies.error("ERR Protocol error: " + reason);
         client.closeAfterReply();
     }
 
-    public OutputBufferBudget outputRoom() {
+    public OutputBufferBudget outputBudget() {
         return memoryLimits.outputBudget();
     }
 

@@ -36,7 +36,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [Engine] | the entry point for connections, requests and iterations |
-/// | `EngineNode` | gives commands access to the server's components |
+/// | `EngineServerContext` | gives commands access to the server's components |
 /// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
 /// | [EngineCore] | creates the shared state |
 /// | [ConfigChanges] | applies settings at startup and on CONFIG SET; CONFIG REWRITE |

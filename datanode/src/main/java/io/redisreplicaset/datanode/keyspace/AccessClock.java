@@ -30,11 +30,11 @@ public final class AccessClock {
         this.random = random;
     }
 
-    /// @param itCountsUses true for LFU, false for LRU
+    /// @param usesLfu true for LFU, false for LRU
     /// @param itsLogFactor `lfu-log-factor`
     /// @param itsDecayMinutes `lfu-decay-time`; 0 for no decay
-    public void configure(boolean itCountsUses, long itsLogFactor, long itsDecayMinutes) {
-        isLfu = itCountsUses;
+    public void configure(boolean usesLfu, long itsLogFactor, long itsDecayMinutes) {
+        isLfu = usesLfu;
         logFactor = itsLogFactor;
         decayMinutes = itsDecayMinutes;
     }

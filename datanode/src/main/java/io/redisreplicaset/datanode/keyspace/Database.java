@@ -309,13 +309,13 @@ public final class Database {
         table.replace(slot, record);
         boolean hadExpiry = key.hasExpiry();
         boolean expiredLocally = key.expiresLocally();
-        int place = hadExpiry ? expiring.positionOf(key.record()) : 0;
+        int expirySlot = hadExpiry ? expiring.positionOf(key.record()) : 0;
         if (key.hasFieldTtls()) {
-            int hashPlace = expiringHashes.positionOf(key.record());
+            int hashSlot = expiringHashes.positionOf(key.record());
             if (freesValue) {
-                expiringHashes.remove(hashPlace);
+                expiringHashes.remove(hashSlot);
             } else {
-                expiringHashes.replace(hashPlace, record);
+                expiringHashes.replace(hashSlot, record);
             }
         }
         if (freesValue) {
@@ -325,10 +325,10 @@ public final class Database {
         }
         key.at(record);
         if (hadExpiry && key.hasExpiry()) {
-            expiring.replace(place, record);
-            records.position(record, place);
+            expiring.replace(expirySlot, record);
+            records.position(record, expirySlot);
         } else if (hadExpiry) {
-            expiring.remove(place);
+            expiring.remove(expirySlot);
         } else if (key.hasExpiry()) {
             expiring.add(record);
         }

@@ -109,26 +109,26 @@ public final class EvictionPool {
     }
 
     private void consider(Database database, StoredKey key, long rank) {
-        int place = 0;
-        while (place < count && rankAt(place) < rank) {
-            place++;
+        int slot = 0;
+        while (slot < count && rankAt(slot) < rank) {
+            slot++;
         }
         if (count == MAX_REMEMBERED) {
-            if (place == 0) {
+            if (slot == 0) {
                 return;
             }
             // The pool is full: drop the lowest-ranked candidate.
-            place--;
-            System.arraycopy(candidates, 1, candidates, 0, place);
+            slot--;
+            System.arraycopy(candidates, 1, candidates, 0, slot);
         } else {
-            System.arraycopy(candidates, place, candidates, place + 1, count - place);
+            System.arraycopy(candidates, slot, candidates, slot + 1, count - slot);
             count++;
         }
-        candidates[place] = new Candidate(rank, database.mark(key));
+        candidates[slot] = new Candidate(rank, database.mark(key));
     }
 
-    private long rankAt(int place) {
-        Candidate candidate = candidates[place];
+    private long rankAt(int slot) {
+        Candidate candidate = candidates[slot];
         return candidate == null ? Long.MIN_VALUE : candidate.rank;
     }
 }

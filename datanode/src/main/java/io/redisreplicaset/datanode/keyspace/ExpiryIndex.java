@@ -25,8 +25,8 @@ public final class ExpiryIndex {
     }
 
     /// Rebinds this index after the database's contents were replaced.
-    void refresh(SamplingIndex itsPlaces) {
-        slots = itsPlaces;
+    void refresh(SamplingIndex newSlots) {
+        slots = newSlots;
     }
 
     /// The number of keys in the index.

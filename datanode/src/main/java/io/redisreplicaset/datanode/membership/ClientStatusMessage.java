@@ -4,7 +4,7 @@ package io.redisreplicaset.datanode.membership;
 public enum ClientStatusMessage {
     CLIENTS_WAIT("Blocking clients: an election for a later epoch has started"),
     WRITES_WAIT("Pausing writes for a switchover"),
-    CLIENTS_GO_ON("Resuming clients");
+    CLIENTS_RESUMED("Resuming clients");
 
     private final String message;
 

@@ -33,17 +33,17 @@ public sealed interface MasterRoute {
     ///     stale
     /// @param upstream this node's upstream; in a chain it may be a replica, which then rejects the client
     static MasterRoute fromElsewhere(long newestEpoch, Optional<Upstream> upstream, List<PeerStatus> peers) {
-        Optional<There> heard = peers.stream()
+        Optional<There> fromHeartbeats = peers.stream()
                 .filter(peer -> peer.connected() && peer.role().equals(Role.MASTER.word()))
                 .filter(peer -> peer.epoch() >= newestEpoch)
                 .max(Comparator.comparingLong(PeerStatus::epoch))
                 .map(peer -> new There(
                         peer.epoch(), peer.address().host(), peer.address().port()));
         // Heartbeats lag, so prefer an upstream assigned in a later epoch than any master that they show.
-        Optional<There> told = upstream.filter(known -> known.epoch() >= newestEpoch)
+        Optional<There> assigned = upstream.filter(known -> known.epoch() >= newestEpoch)
                 .filter(known ->
-                        heard.filter(master -> master.epoch() >= known.epoch()).isEmpty())
+                        fromHeartbeats.filter(master -> master.epoch() >= known.epoch()).isEmpty())
                 .map(known -> new There(known.epoch(), known.host(), known.port()));
-        return told.or(() -> heard).<MasterRoute>map(there -> there).orElseGet(Nowhere::new);
+        return assigned.or(() -> fromHeartbeats).<MasterRoute>map(there -> there).orElseGet(Nowhere::new);
     }
 }

@@ -71,7 +71,7 @@ final class Mastership {
         if (waitsForDisk) {
             quorum.stored(0);
         }
-        return hasParked ? List.of(new Log(ClientStatusMessage.CLIENTS_GO_ON)) : List.of();
+        return hasParked ? List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED)) : List.of();
     }
 
     /// Makes the master read-only or writable according to the marker's import stage.
@@ -97,7 +97,7 @@ final class Mastership {
         quorum.resume();
         writes.unpark();
         List<Effect> effects =
-                new ArrayList<>(hasParked ? List.of(new Log(ClientStatusMessage.CLIENTS_GO_ON)) : List.of());
+                new ArrayList<>(hasParked ? List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED)) : List.of());
         effects.addAll(notifyIfWritesChanged(nowNanos));
         effects.addAll(notifyIfMarkerCommitted());
         return effects;
@@ -119,7 +119,7 @@ final class Mastership {
     List<Effect> demote() {
         boolean haveGone = handOver == HandOver.DONE;
         List<Effect> ended = endWait();
-        return haveGone ? List.of(new Log(ClientStatusMessage.CLIENTS_GO_ON)) : ended;
+        return haveGone ? List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED)) : ended;
     }
 
     /// Ends the wait of a former master's blocked clients by disconnecting them. In a switchover they are handed to
@@ -152,16 +152,16 @@ final class Mastership {
         }
         writes.unpark();
         reportedWritesOpen = nowNanos < writesOpenUntilNanos();
-        return List.of(new Log(ClientStatusMessage.CLIENTS_GO_ON), new Notify(StatusEvent.WRITES));
+        return List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED), new Notify(StatusEvent.WRITES));
     }
 
     boolean isPaused() {
         return writes.parking() == Parking.WRITES;
     }
 
-    /// Renews the lease: a majority of the voters answered heartbeats sent at or after `heardSinceNanos`.
-    void renewLease(int voters, long heardSinceNanos) {
-        writes.renewLease(voters, heardSinceNanos);
+    /// Renews the lease: a majority of the voters answered heartbeats sent at or after `majorityContactNanos`.
+    void renewLease(int voters, long majorityContactNanos) {
+        writes.renewLease(voters, majorityContactNanos);
     }
 
     List<Effect> markerAppended(long endOffset, long nowNanos) {

@@ -31,7 +31,7 @@ public record MembershipStatus(
         boolean shuttingDown,
         List<PeerStatus> peers) {
     /// Whether this node rejects the epoch as implausibly far ahead.
-    public boolean isTooFarAhead(long heardEpoch) {
-        return IdentifierRules.isTooFarAhead(heardEpoch, promisedEpoch);
+    public boolean isTooFarAhead(long reportedEpoch) {
+        return IdentifierRules.isTooFarAhead(reportedEpoch, promisedEpoch);
     }
 }

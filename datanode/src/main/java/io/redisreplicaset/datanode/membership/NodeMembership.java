@@ -121,8 +121,8 @@ public final class NodeMembership {
     }
 
     /// Steps down as master if a peer reports a later epoch.
-    private List<Effect> onPeerEpoch(long heard, long nowNanos) {
-        if (!node.isMaster() || heard <= node.epoch() || node.promises.isTooFarAhead(heard)) {
+    private List<Effect> onPeerEpoch(long peerEpoch, long nowNanos) {
+        if (!node.isMaster() || peerEpoch <= node.epoch() || node.promises.isTooFarAhead(peerEpoch)) {
             return List.of();
         }
         return depose(nowNanos);

@@ -20,7 +20,7 @@ final class PeerTable {
 
     private final Map<String, Peer> byName = new LinkedHashMap<>();
     private long masterEpoch;
-    private long masterHeardAtNanos = NEVER;
+    private long masterContactNanos = NEVER;
 
     private static final class Peer {
         final PeerAddress address;
@@ -74,14 +74,14 @@ final class PeerTable {
     void masterAnswered(long epoch, long sentAtNanos) {
         if (epoch >= masterEpoch) {
             masterEpoch = epoch;
-            masterHeardAtNanos = sentAtNanos;
+            masterContactNanos = sentAtNanos;
         }
     }
 
     HeardMaster heardMaster(long nowNanos) {
-        return masterHeardAtNanos == NEVER
+        return masterContactNanos == NEVER
                 ? HeardMaster.NONE
-                : new HeardMaster(masterEpoch, (nowNanos - masterHeardAtNanos) / NANOS_PER_MILLI);
+                : new HeardMaster(masterEpoch, (nowNanos - masterContactNanos) / NANOS_PER_MILLI);
     }
 
     /// Discounts `nanos`, during which this node sent no heartbeats, from each peer's silence. The send times, on which

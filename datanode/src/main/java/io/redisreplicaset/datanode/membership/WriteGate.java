@@ -48,14 +48,14 @@ final class WriteGate {
         return parkedUntilNanos;
     }
 
-    /// Renews the lease: a majority answered heartbeats sent at or after `heardSinceNanos`.
-    void renewLease(int voters, long heardSinceNanos) {
+    /// Renews the lease: a majority answered heartbeats sent at or after `majorityContactNanos`.
+    void renewLease(int voters, long majorityContactNanos) {
         if (!closesWhenIsolated || voters < MIN_VOTERS_FOR_ISOLATION) {
             isolationDeadlineNanos = FOREVER;
-        } else if (heardSinceNanos == PeerTable.NEVER) {
+        } else if (majorityContactNanos == PeerTable.NEVER) {
             isolationDeadlineNanos = CLOSED;
         } else {
-            isolationDeadlineNanos = heardSinceNanos + isolationTimeoutNanos;
+            isolationDeadlineNanos = majorityContactNanos + isolationTimeoutNanos;
         }
     }
 

@@ -33,7 +33,7 @@ final class Allocator {
     private final int unitsMask;
     private final SpanTable table;
     private final Spans spans;
-    private final CopyOnWriteBlocks images;
+    private final CopyOnWriteBlocks copyOnWrite;
 
     /// Per size class: the span being allocated from (0 for none), the total slots, and the free slots.
     private final int[] current;
@@ -53,13 +53,13 @@ final class Allocator {
     private long usedBytes;
     private long tailBytes;
 
-    Allocator(int unitShift, SpanTable table, Spans spans, CopyOnWriteBlocks images) {
+    Allocator(int unitShift, SpanTable table, Spans spans, CopyOnWriteBlocks copyOnWrite) {
         this.classes = new SizeClasses(unitShift);
         this.unitShift = unitShift;
         this.unitsMask = (Spans.SIZE >> unitShift) - 1;
         this.table = table;
         this.spans = spans;
-        this.images = images;
+        this.copyOnWrite = copyOnWrite;
         this.current = new int[classes.count()];
         this.slots = new int[classes.count()];
         this.freeSlots = new int[classes.count()];
@@ -115,7 +115,7 @@ final class Allocator {
         }
         // Try classes up to 1/4 larger, whose free slots would otherwise stay unused after value sizes shift.
         int max = classes.units(wanted) + classes.units(wanted) / 4;
-        for (int c = wanted + 1; c < classes.count() && classes.units(c) <= max && images.running() == 0; c++) {
+        for (int c = wanted + 1; c < classes.count() && classes.units(c) <= max && copyOnWrite.running() == 0; c++) {
             boolean hasMany = freeSlots[c] > classes.slots(c) && freeSlots[c] > slots[c] >> FREE_SLOTS_SHIFT;
             if (hasMany && classes.isAlignedLike(c, wanted) && (current[c] != 0 || takeFullest(c))) {
                 return c;
@@ -150,9 +150,9 @@ final class Allocator {
 
     private void use(int span, int length, int sizeClass) {
         table.sizeClass(span, sizeClass);
-        table.snapshot(span, images.running());
-        if (images.running() != 0) {
-            images.markUnreachable(span, length);
+        table.snapshot(span, copyOnWrite.running());
+        if (copyOnWrite.running() != 0) {
+            copyOnWrite.markUnreachable(span, length);
         }
     }
 
@@ -169,7 +169,7 @@ final class Allocator {
         usedBytes -= classes.bytes(c);
         boolean isOlder = isOlder(span);
         if (isOlder) {
-            images.hold(classes.bytes(c));
+            copyOnWrite.hold(classes.bytes(c));
         }
         if (span == current[c]) {
             return; // keep the current span even if empty: it will be needed again soon
@@ -193,7 +193,7 @@ final class Allocator {
 
     /// Whether the span predates the running snapshot, which may therefore read it.
     private boolean isOlder(int span) {
-        return images.running() != 0 && table.snapshot(span) != images.running();
+        return copyOnWrite.running() != 0 && table.snapshot(span) != copyOnWrite.running();
     }
 
     /// Moves a span to the list for its fraction of free slots.
@@ -295,7 +295,7 @@ final class Allocator {
         usedBytes -= (long) blocks << CopyOnWriteBlocks.SHIFT;
         tailBytes -= tailOf(blocks);
         if (isOlder(span)) {
-            images.hold((long) blocks << CopyOnWriteBlocks.SHIFT);
+            copyOnWrite.hold((long) blocks << CopyOnWriteBlocks.SHIFT);
             spans.giveAfterSnapshot(span);
         } else {
             spans.give(span, Spans.spansOf(blocks));

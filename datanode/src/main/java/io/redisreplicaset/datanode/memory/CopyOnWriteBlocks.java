@@ -118,7 +118,7 @@ final class CopyOnWriteBlocks {
         }
         try {
             int span = spans.take();
-            table.sizeClass(span, SpanTable.IMAGES);
+            table.sizeClass(span, SpanTable.BLOCK_COPIES);
             spans.giveAfterSnapshot(span);
             nextImage = span << (Spans.SHIFT - SHIFT);
             imagesLeft = IMAGES_PER_SPAN;

@@ -64,7 +64,7 @@ public final class SnapshotView implements DataReader {
         }
     }
 
-    private void checkImageStood() {
+    private void checkCopyStillValid() {
         VarHandle.acquireFence();
         checkStillRuns();
     }
@@ -75,7 +75,7 @@ public final class SnapshotView implements DataReader {
         long image = imageOf(at);
         if (image != 0) {
             value = data.get(ValueLayout.JAVA_BYTE, image);
-            checkImageStood();
+            checkCopyStillValid();
         }
         return value;
     }
@@ -94,7 +94,7 @@ public final class SnapshotView implements DataReader {
         long image = imageOf(at);
         if (image != 0) {
             value = data.get(INT, image);
-            checkImageStood();
+            checkCopyStillValid();
         }
         return value;
     }
@@ -108,7 +108,7 @@ public final class SnapshotView implements DataReader {
         long image = imageOf(at);
         if (image != 0) {
             value = data.get(LONG, image);
-            checkImageStood();
+            checkCopyStillValid();
         }
         return value;
     }
@@ -132,7 +132,7 @@ public final class SnapshotView implements DataReader {
             long image = imageOf(at);
             if (image != 0) {
                 MemorySegment.copy(data, ValueLayout.JAVA_BYTE, image, to, filled, part);
-                checkImageStood();
+                checkCopyStillValid();
             }
             at += part;
             filled += part;

@@ -12,7 +12,7 @@ final class SpanTable {
     static final int FREE = -1;
 
     static final int RUN = -2;
-    static final int IMAGES = -3;
+    static final int BLOCK_COPIES = -3;
 
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;

@@ -37,7 +37,7 @@ public final class RespWriter {
     private long smallEnd = SMALL_BYTES;
 
     /// The current reply fails with an exception if the buffer would have to grow beyond this size.
-    private int mostBytes;
+    private int replyLimitBytes;
     private byte[] buffer;
     private int length;
     private int protocol = 2;
@@ -63,7 +63,7 @@ public final class RespWriter {
         this.hasHeap = hasHeap;
         this.buffer = new byte[initialBytes];
         this.maxBytes = maxBytes;
-        this.mostBytes = maxBytes;
+        this.replyLimitBytes = maxBytes;
     }
 
     /// @param version 2 or 3
@@ -95,8 +95,8 @@ public final class RespWriter {
 
     /// @throws RespOverflowException the reply would be too large with `bytes` more
     private void requireWithinLimit(long bytes) {
-        if (totalBytes() + bytes > mostBytes) {
-            throw new RespOverflowException(totalBytes() + bytes, mostBytes);
+        if (totalBytes() + bytes > replyLimitBytes) {
+            throw new RespOverflowException(totalBytes() + bytes, replyLimitBytes);
         }
     }
 
@@ -107,7 +107,7 @@ public final class RespWriter {
     public void begin(int bytes) {
         int max = Math.min(maxBytes, bytes);
         smallEnd = (long) length + SMALL_BYTES;
-        mostBytes = (int) Math.min(MAX_BYTES, Math.max(max, smallEnd));
+        replyLimitBytes = (int) Math.min(MAX_BYTES, Math.max(max, smallEnd));
     }
 
     /// Reserves buffer space in advance for a reply that is written after data has been modified.
@@ -188,12 +188,12 @@ public final class RespWriter {
     /// Replaces the output after `mark` with an error, which is exempt from the size limits.
     public void replaceWithError(int mark, String error) {
         truncate(mark);
-        int max = mostBytes;
-        mostBytes = MAX_BYTES;
+        int max = replyLimitBytes;
+        replyLimitBytes = MAX_BYTES;
         smallEnd = MAX_BYTES;
         error(error);
         smallEnd = (long) length + SMALL_BYTES;
-        mostBytes = max;
+        replyLimitBytes = max;
     }
 
     public void ok() {
@@ -472,8 +472,8 @@ public final class RespWriter {
 
     private void grow(long more) {
         long needed = length + more;
-        if (needed > mostBytes) {
-            throw new RespOverflowException(needed, mostBytes);
+        if (needed > replyLimitBytes) {
+            throw new RespOverflowException(needed, replyLimitBytes);
         }
         long wanted = needed <= maxBytes
                 ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))

@@ -78,7 +78,7 @@ final class LeaderElection {
         }
         Failover own = group.failover;
         Vote wanted =
-                own != null && own.wantsVotes() ? new Vote(self.id, own.epoch) : new Vote(Vote.NOBODY, self.epoch);
+                own != null && own.wantsVotes() ? new Vote(self.id, own.epoch) : new Vote(Vote.NO_LEADER, self.epoch);
         long periodMillis = self.millis(SentinelTimer.ASK_PERIOD);
         boolean isRecent = self.since(master.sdownChangedAt) < periodMillis;
         Address address = master.announcedAddress();

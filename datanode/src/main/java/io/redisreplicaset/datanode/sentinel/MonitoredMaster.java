@@ -227,11 +227,11 @@ final class MonitoredMaster {
         scheduleStep();
     }
 
-    void rename(String command, String nameThere) {
-        if (command.equalsIgnoreCase(nameThere)) {
+    void rename(String command, String remoteName) {
+        if (command.equalsIgnoreCase(remoteName)) {
             renamedCommands.remove(command);
         } else {
-            renamedCommands.put(command, nameThere);
+            renamedCommands.put(command, remoteName);
         }
     }
 

@@ -40,13 +40,13 @@ final class SentinelConfigCommands {
         return self.saveAndConfirm();
     }
 
-    private static Runnable renaming(MonitoredMaster group, String command, String nameThere) {
-        if (command.isEmpty() || nameThere.isEmpty()) {
+    private static Runnable renaming(MonitoredMaster group, String command, String remoteName) {
+        if (command.isEmpty() || remoteName.isEmpty()) {
             throw invalid("", "SET", SentinelFile.RENAME);
         }
         return () -> {
-            group.rename(command, nameThere);
-            group.warn("+set", group.master.label() + " " + SentinelFile.RENAME + " " + command + " " + nameThere);
+            group.rename(command, remoteName);
+            group.warn("+set", group.master.label() + " " + SentinelFile.RENAME + " " + command + " " + remoteName);
         };
     }
 
@@ -105,7 +105,7 @@ final class SentinelConfigCommands {
         }
         self.options.set(option, value);
         if (option.kind == Option.Kind.LOGIN) {
-            self.peerPingMonitors.values().forEach(pulse -> pulse.link.close());
+            self.peerPingMonitors.values().forEach(pingMonitor -> pingMonitor.link.close());
         }
         return self.saveAndConfirm();
     }

@@ -99,7 +99,7 @@ public final class SentinelEmulation implements SentinelAnswers {
         voters = status.voters();
         newestEpoch = members.stream()
                 .mapToLong(Member::epoch)
-                .filter(heard -> !status.isTooFarAhead(heard))
+                .filter(reportedEpoch -> !status.isTooFarAhead(reportedEpoch))
                 .reduce(Math.max(newestEpoch, status.promisedEpoch()), Math::max);
         master = members.stream()
                 .filter(each -> each.is(Role.MASTER) && each.epoch() == newestEpoch)

@@ -61,7 +61,7 @@ public final class SentinelFile {
                         address -> address.isNumeric() || self.options.isOn(Option.RESOLVE_HOSTNAMES));
             case "config-epoch" -> group(self, 2, words).configEpoch = epoch(self, words.get(1));
             case "leader-epoch" ->
-                group(self, 2, words).agreement.vote = new Vote(Vote.NOBODY, epoch(self, words.get(1)));
+                group(self, 2, words).agreement.vote = new Vote(Vote.NO_LEADER, epoch(self, words.get(1)));
             case "known-replica" -> group(self, 3, words).addReplica(address(words));
             case "known-sentinel" -> addPeer(self, words);
             case RENAME -> group(self, 3, words).rename(words.get(1), words.get(2));
@@ -147,7 +147,7 @@ public final class SentinelFile {
                 lines.add(line(option.word(), group.name, value));
             }
         });
-        group.renamedCommands.forEach((command, nameThere) -> lines.add(line(RENAME, group.name, command, nameThere)));
+        group.renamedCommands.forEach((command, remoteName) -> lines.add(line(RENAME, group.name, command, remoteName)));
         lines.add(line("config-epoch", group.name, group.configEpoch));
         lines.add(line("leader-epoch", group.name, group.agreement.vote.epoch()));
         group.servers()

@@ -106,7 +106,7 @@ final class SentinelRequestHandler {
     private RespValue monitor(List<String> words) {
         MonitoredMaster group = MonitoredMaster.monitor(self, words, self.names::admits);
         // Do not vote again up to the current epoch: this master may have been monitored, voted on and removed before.
-        group.agreement.vote = new Vote(Vote.NOBODY, self.epoch);
+        group.agreement.vote = new Vote(Vote.NO_LEADER, self.epoch);
         group.options.set(Option.DOWN_AFTER_MILLISECONDS, Long.toString(self.millis(SentinelTimer.DEFAULT_DOWN_AFTER)));
         group.options.set(Option.FAILOVER_TIMEOUT, Long.toString(self.millis(SentinelTimer.DEFAULT_FAILOVER_TIMEOUT)));
         group.announceMonitoring();

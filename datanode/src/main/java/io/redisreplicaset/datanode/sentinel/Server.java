@@ -177,14 +177,14 @@ final class Server extends Instance {
     /// Points a replica back at the master if it reports the master role or another upstream. This Sentinel's view may
     /// be stale, so it first waits long enough for a failover to be announced or to finish.
     private void fixIfMisconfigured() {
-        boolean takesOrders = !isDown && !pingMonitor.isLoading && pingMonitor.canSend();
-        if (self.isTilted() || !takesOrders || follows(group.master) || !group.hasHealthyMaster()) {
+        boolean acceptsCommands = !isDown && !pingMonitor.isLoading && pingMonitor.canSend();
+        if (self.isTilted() || !acceptsCommands || follows(group.master) || !group.hasHealthyMaster()) {
             return;
         }
         long graceMillis =
                 report.isMaster() ? 4 * self.millis(SentinelTimer.PUBLISH_PERIOD) : group.failoverTimeoutMillis();
-        long calmSince = Math.max(Math.max(roleSince, upstreamSince), Math.max(sdownChangedAt, slaveofSentAt));
-        if (self.since(calmSince) > graceMillis) {
+        long stableSince = Math.max(Math.max(roleSince, upstreamSince), Math.max(sdownChangedAt, slaveofSentAt));
+        if (self.since(stableSince) > graceMillis) {
             follow(group.master);
             group.note(report.isMaster() ? "+convert-to-slave" : "+fix-slave-config", label());
         }

@@ -4,6 +4,6 @@ package io.redisreplicaset.datanode.sentinel;
 ///
 /// @param leader a Sentinel's id; `*` if only the epoch is known, as after a restart
 record Vote(String leader, long epoch) {
-    static final String NOBODY = "*";
-    static final Vote NONE = new Vote(NOBODY, 0);
+    static final String NO_LEADER = "*";
+    static final Vote NONE = new Vote(NO_LEADER, 0);
 }

@@ -130,13 +130,13 @@ final class DataNode {
                 membership.map(present -> present.member().history()).orElse(SetMembership.NONE);
         disk = SnapshotDisk.withThread(loop.tasks());
         SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
-        SnapshotScheduler walks = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), disk, new SnapshotThreads(), loop.tasks());
+        SnapshotScheduler scheduler = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), disk, new SnapshotThreads(), loop.tasks());
         replication = new Replication(
                 core,
-                new Replication.Ports(set, new UpstreamConnector(loop, settings), ReplicaFeed::of, walks, loads, disk));
-        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), walks, loads, replication);
+                new Replication.Ports(set, new UpstreamConnector(loop, settings), ReplicaFeed::of, scheduler, loads, disk));
+        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), scheduler, loads, replication);
         RdbStartupLoader firstSnapshot = new RdbStartupLoader(core.env(), core.dataset(), loads, disk, exit);
-        AppendOnlyFile aof = appendOnlyFile(walks, loads);
+        AppendOnlyFile aof = appendOnlyFile(scheduler, loads);
         aof.watchConfig(config);
         loading = new AofStartupLoader(core.env(), core.diagnostics().stats(), core.dataset(), core.writePath().aofBuffer(), core.memoryLimits(), aof, firstSnapshot, exit);
         shutdown = new Shutdown(core.env(), core.dataset().state(), core.dataset().loadProgress(), core.writePath(), loads, snapshots, disk, shutdownParticipants(), exit, replication::isReplica);
@@ -152,7 +152,7 @@ final class DataNode {
                 ? Optional.empty()
                 : Optional.of(new SentinelService(core.env(), core.clientState().pubSub(), core.clientState().access(), loop, exit, line.file().orElseThrow(), line.sentinel().orElseThrow(), files.directory()));
         sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core.env().settings(), core.clientState().clients(), present)); List<EventLoopTask> parts =
-                tasksInRunOrder(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
+                tasksInRunOrder(List.of(scheduler, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(
                 new ServerInfoSection(loop.kind(), line.file(), systemd),
                 tls,
@@ -257,7 +257,7 @@ final class DataNode {
         return table;
     }
 
-    private AppendOnlyFile appendOnlyFile(SnapshotScheduler walks, SnapshotLoads loads) {
+    private AppendOnlyFile appendOnlyFile(SnapshotScheduler scheduler, SnapshotLoads loads) {
         Volume volume = new SystemVolume(new DiskThread("aof-sweeper"));
         return new AppendOnlyFile(
                 core.env(), core.diagnostics().stats(), core.dataset(), core.writePath(), core.memoryLimits(),
@@ -266,7 +266,7 @@ final class DataNode {
                         new DiskThread("aof-disk"),
                         loop.tasks(),
                         disk,
-                        walks,
+                        scheduler,
                         loads,
                         this::engine,
                         membership.isPresent()),

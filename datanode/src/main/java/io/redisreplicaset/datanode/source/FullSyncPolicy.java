@@ -20,7 +20,7 @@ public final class FullSyncPolicy {
         if (held.isEmpty() || !holdsData || offered.includes(held.get())) {
             return true;
         }
-        return info.filter(said -> said.end().id().equals(offered.id()))
+        return info.filter(reported -> reported.end().id().equals(offered.id()))
                 .flatMap(SourceInfo::fork)
                 .filter(fork -> fork.includes(held.get()))
                 .isPresent();

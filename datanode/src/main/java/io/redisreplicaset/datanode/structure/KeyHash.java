@@ -30,8 +30,8 @@ public final class KeyHash {
         long v2 = secret0 ^ 0x6c7967656e657261L;
         long v3 = secret1 ^ 0x7465646279746573L;
         int at = offset;
-        int wholeEnd = offset + (length & ~7);
-        for (; at < wholeEnd; at += 8) {
+        int fullWordsEnd = offset + (length & ~7);
+        for (; at < fullWordsEnd; at += 8) {
             long word = LittleEndian.getLong(bytes, at);
             v3 ^= word;
             v0 += v1;

@@ -60,8 +60,8 @@ public final class TableIterator {
         if (count + Buckets.SLOTS > records.length) {
             records = Arrays.copyOf(records, records.length * 2);
         }
-        for (int place = 0; place < Buckets.SLOTS; place++) {
-            int record = data.getInt(Buckets.slotAt(bucket, place));
+        for (int slotIndex = 0; slotIndex < Buckets.SLOTS; slotIndex++) {
+            int record = data.getInt(Buckets.slotAt(bucket, slotIndex));
             if (record == 0) {
                 return;
             }

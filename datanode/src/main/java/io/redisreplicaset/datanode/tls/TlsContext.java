@@ -108,15 +108,15 @@ public final class TlsContext {
     /// Parses `tls-protocols`. Versions before 1.2 are accepted for Redis compatibility, but never enabled.
     private static List<String> protocols(String text) throws ConfigException {
         List<String> named = List.of(text.toLowerCase(Locale.ROOT).strip().split(" +", -1));
-        List<String> spoken = new ArrayList<>(List.of("TLSv1.3", "TLSv1.2"));
+        List<String> enabledVersions = new ArrayList<>(List.of("TLSv1.3", "TLSv1.2"));
         if (text.isEmpty()) {
-            return spoken;
+            return enabledVersions;
         }
-        spoken.removeIf(version -> !named.contains(version.toLowerCase(Locale.ROOT)));
-        if (spoken.isEmpty() || !named.stream().allMatch(word -> word.matches("tlsv1(\\.[123])?"))) {
+        enabledVersions.removeIf(version -> !named.contains(version.toLowerCase(Locale.ROOT)));
+        if (enabledVersions.isEmpty() || !named.stream().allMatch(word -> word.matches("tlsv1(\\.[123])?"))) {
             throw new ConfigException("tls-protocols: wanted TLSv1.2, TLSv1.3 or both, got '" + text + "'");
         }
-        return spoken;
+        return enabledVersions;
     }
 
     private static List<String> ciphers(TlsOptions options, List<String> offered) throws ConfigException {

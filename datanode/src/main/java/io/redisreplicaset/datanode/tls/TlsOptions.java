@@ -13,8 +13,8 @@ public final class TlsOptions {
     private final Settings settings;
 
     /// @throws ConfigException a required file is not configured
-    public TlsOptions(Settings inForce) throws ConfigException {
-        settings = inForce.copy();
+    public TlsOptions(Settings current) throws ConfigException {
+        settings = current.copy();
         require(Directives.TLS_CERT_FILE, "TLS");
         require(Directives.TLS_KEY_FILE, "TLS");
         if (hasClientIdentity()) {

@@ -20,8 +20,8 @@ final class HandshakeQueue {
         void abort(String why);
     }
 
-    private final int maxNewcomers;
-    private final int maxShaking;
+    private final int maxPending;
+    private final int maxActive;
     private final int maxStalled;
 
     private final SequencedSet<PendingHandshake> silent = new LinkedHashSet<>();
@@ -29,43 +29,43 @@ final class HandshakeQueue {
     private final Set<PendingHandshake> shaking = new HashSet<>();
     private final SequencedSet<PendingHandshake> stalled = new LinkedHashSet<>();
 
-    HandshakeQueue(int maxNewcomers, int maxShaking, int maxStalled) {
-        this.maxNewcomers = maxNewcomers;
-        this.maxShaking = maxShaking;
+    HandshakeQueue(int maxPending, int maxActive, int maxStalled) {
+        this.maxPending = maxPending;
+        this.maxActive = maxActive;
         this.maxStalled = maxStalled;
     }
 
     /// Adds a new connection. At the limit, evicts the oldest from the larger of two groups: connections that have
     /// sent nothing, and those waiting for a handshake slot. Idle connections thus cannot lock others out.
-    synchronized void register(PendingHandshake newcomer) {
-        if (silent.size() + waiting.size() >= maxNewcomers) {
+    synchronized void register(PendingHandshake pending) {
+        if (silent.size() + waiting.size() >= maxPending) {
             (silent.size() >= waiting.size() ? silent : waiting)
                     .removeFirst()
-                    .abort("more than " + maxNewcomers + " connections wait for a handshake");
+                    .abort("more than " + maxPending + " connections wait for a handshake");
         }
-        silent.add(newcomer);
+        silent.add(pending);
     }
 
-    synchronized void wantsHandshake(PendingHandshake newcomer) {
-        if (silent.remove(newcomer)) {
-            waiting.add(newcomer);
+    synchronized void wantsHandshake(PendingHandshake pending) {
+        if (silent.remove(pending)) {
+            waiting.add(pending);
             admit();
         }
     }
 
-    synchronized void unregister(PendingHandshake newcomer) {
-        silent.remove(newcomer);
-        waiting.remove(newcomer);
-        shaking.remove(newcomer);
-        stalled.remove(newcomer);
+    synchronized void unregister(PendingHandshake pending) {
+        silent.remove(pending);
+        waiting.remove(pending);
+        shaking.remove(pending);
+        stalled.remove(pending);
         admit();
     }
 
     /// Gives a stalled handshake's slot to the newest waiting connection. Those that arrived with the stalled one are
     /// likely to stall too, and a client queued behind thousands of them would time out.
-    synchronized void hasStalled(PendingHandshake newcomer) {
-        if (shaking.remove(newcomer)) {
-            stalled.add(newcomer);
+    synchronized void hasStalled(PendingHandshake pending) {
+        if (shaking.remove(pending)) {
+            stalled.add(pending);
             if (!waiting.isEmpty()) {
                 begin(waiting.removeLast());
             }
@@ -73,13 +73,13 @@ final class HandshakeQueue {
     }
 
     private void admit() {
-        while (shaking.size() < maxShaking && !waiting.isEmpty()) {
+        while (shaking.size() < maxActive && !waiting.isEmpty()) {
             begin(waiting.removeFirst());
         }
     }
 
     private void begin(PendingHandshake next) {
-        if (shaking.size() + stalled.size() >= maxShaking + maxStalled) {
+        if (shaking.size() + stalled.size() >= maxActive + maxStalled) {
             stalled.removeFirst().abort("the handshake has stalled while other connections are waiting");
         }
         shaking.add(next);

@@ -24,14 +24,14 @@ import javax.net.ssl.SSLEngine;
 final class Handshakes {
     static final long DEADLINE_SECONDS = 10;
 
-    static final String NO_ROOM = "the memory limit for incomplete TLS records is reached";
+    static final String INPUT_BUDGET_ERROR = "the memory limit for incomplete TLS records is reached";
 
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     /// Limits connections that wait for a handshake. Each uses about 3 KiB of heap.
-    private static final int MAX_NEWCOMERS = Math.clamp(HEAP_BYTES / (32 * 1024), 1024, 16_384);
+    private static final int MAX_PENDING = Math.clamp(HEAP_BYTES / (32 * 1024), 1024, 16_384);
 
-    private static final int MAX_SHAKING = 128;
+    private static final int MAX_ACTIVE = 128;
 
     /// Limits stalled handshakes. Each can use about 100 KiB of heap if the peer sends maximum-size messages.
     private static final int MAX_STALLED = Math.clamp(HEAP_BYTES / (1024 * 1024), 32, 4096);
@@ -51,7 +51,7 @@ final class Handshakes {
     /// A separate handshake worker for proxy connections, so that they do not delay other outgoing connections.
     private final ThreadPoolExecutor proxyWorkers = threads("tls-proxy", 1);
 
-    private final HandshakeQueue queue = new HandshakeQueue(MAX_NEWCOMERS, MAX_SHAKING, MAX_STALLED);
+    private final HandshakeQueue queue = new HandshakeQueue(MAX_PENDING, MAX_ACTIVE, MAX_STALLED);
     private final TlsInputBudget inputBudget = new TlsInputBudget(HEAP_BYTES / 8);
 
     private long nextWarningNanos = System.nanoTime();
@@ -88,9 +88,9 @@ final class Handshakes {
         // ones.
         tls.setHandshakeTimeout(isLink ? DEADLINE_SECONDS : 0, TimeUnit.SECONDS);
         tls.setCumulator((_, kept, arrived) -> {
-            if (!isLink && !inputBudget.hasRoomFor(kept, arrived)) {
+            if (!isLink && !inputBudget.canBuffer(kept, arrived)) {
                 arrived.release();
-                throw new DecoderException(NO_ROOM);
+                throw new DecoderException(INPUT_BUDGET_ERROR);
             }
             return inputBudget.join(kept, arrived);
         });
@@ -104,11 +104,11 @@ final class Handshakes {
     void deliver(ChannelHandlerContext ctx, ByteBuf bytes, boolean autoRead) {
         if (autoRead || ctx.channel().config().isAutoRead()) {
             ctx.fireChannelRead(bytes);
-        } else if (inputBudget.hasRoomFor(Unpooled.EMPTY_BUFFER, bytes)) {
+        } else if (inputBudget.canBuffer(Unpooled.EMPTY_BUFFER, bytes)) {
             ctx.fireChannelRead(inputBudget.join(Unpooled.EMPTY_BUFFER, bytes));
         } else {
             bytes.release();
-            failed(ctx.channel(), NO_ROOM);
+            failed(ctx.channel(), INPUT_BUDGET_ERROR);
             ChannelActions.close(ctx.channel());
         }
     }

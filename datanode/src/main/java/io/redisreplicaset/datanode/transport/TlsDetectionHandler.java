@@ -116,9 +116,9 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
         if (state == State.SILENT) {
             state = State.GREETING;
         }
-        if (!handshakes.inputBudget().hasRoomFor(hello, bytes)) {
+        if (!handshakes.inputBudget().canBuffer(hello, bytes)) {
             bytes.release();
-            reject(ctx, Handshakes.NO_ROOM);
+            reject(ctx, Handshakes.INPUT_BUDGET_ERROR);
             return;
         }
         hello = handshakes.inputBudget().join(hello, bytes);

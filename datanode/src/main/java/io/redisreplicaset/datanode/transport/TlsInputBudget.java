@@ -19,7 +19,7 @@ final class TlsInputBudget {
         this.maxBytes = maxBytes;
     }
 
-    boolean hasRoomFor(ByteBuf kept, ByteBuf arrived) {
+    boolean canBuffer(ByteBuf kept, ByteBuf arrived) {
         int size = kept.readableBytes() + arrived.readableBytes();
         return size <= SMALL_BYTES || heap.metric().usedHeapMemory() + size <= maxBytes;
     }

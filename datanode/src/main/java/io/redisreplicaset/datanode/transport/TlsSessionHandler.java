@@ -164,15 +164,15 @@ public static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURI
         }
         isOver = true;
         // Replace Netty's message for non-TLS input: it may quote the received bytes, which may contain a password.
-        Throwable told =
+        Throwable reported =
                 cause instanceof NotSslRecordException ? new SSLException("the peer sent data that is not TLS") : cause;
-        if (told instanceof SSLException || !(told instanceof IOException)) {
-            handshakes.failed(ctx.channel(), PlainReason.of(told).replaceFirst("^TLS: ", ""));
+        if (reported instanceof SSLException || !(reported instanceof IOException)) {
+            handshakes.failed(ctx.channel(), PlainReason.of(reported).replaceFirst("^TLS: ", ""));
         }
         if (connecting != null && !isOpen) {
             // Fail the promise in a later task: its listener closes the socket, and the TLS alert must be sent first.
             ChannelPromise waiting = connecting;
-            ctx.executor().execute(() -> waiting.tryFailure(told));
+            ctx.executor().execute(() -> waiting.tryFailure(reported));
         }
     }
 

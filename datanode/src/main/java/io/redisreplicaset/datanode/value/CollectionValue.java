@@ -109,7 +109,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
     public abstract boolean freeIncrementally();
 
     /// Call this before adding an element for which the command has reserved no memory. See [Memory#reserveForElement].
-    public final void requireRoom(long elementBytes) {
+    public final void reserveElementBytes(long elementBytes) {
         memory.reserveForElement(elementBytes);
     }
 

@@ -76,7 +76,7 @@ public final class ConsumerGroup extends GroupReader {
     // ------------------------------------------------------------------ pending entries (PEL)
 
     /// Reserves memory for `entries` more pending entries, and returns whether that succeeded.
-    public boolean hasRoomFor(long entries) {
+    public boolean reservePending(long entries) {
         return memory.prepare(BYTES_AHEAD + entries * BYTES_PER_PENDING_ENTRY);
     }
 

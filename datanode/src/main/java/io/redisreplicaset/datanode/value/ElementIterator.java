@@ -66,25 +66,25 @@ public abstract class ElementIterator {
     }
 
     private static final class ListpackElements extends ElementIterator {
-        private final ListpackReader row;
+        private final ListpackReader container;
         private final int stride;
         private int at;
 
         ListpackElements(DataReader data, int root, int stride) {
-            this.row = new ListpackReader(data, root);
+            this.container = new ListpackReader(data, root);
             this.stride = stride;
         }
 
         @Override
         public long size() {
-            return row.size() / stride;
+            return container.size() / stride;
         }
 
         @Override
         public boolean next() {
-            int next = at == 0 ? row.first() : row.next(at);
+            int next = at == 0 ? container.first() : container.next(at);
             for (int i = 1; i < stride && at != 0 && next != 0; i++) {
-                next = row.next(next);
+                next = container.next(next);
             }
             at = next;
             return next != 0;
@@ -92,82 +92,82 @@ public abstract class ElementIterator {
 
         @Override
         public StoredBytes storedElement() {
-            return StoredBytes.of(row, at);
+            return StoredBytes.of(container, at);
         }
 
         @Override
         public StoredBytes storedValue() {
-            return StoredBytes.of(row, row.next(at));
+            return StoredBytes.of(container, container.next(at));
         }
 
         @Override
         public long time() {
-            return stride == 3 ? row.number(row.next(row.next(at))) : HashValue.NO_TTL;
+            return stride == 3 ? container.number(container.next(container.next(at))) : HashValue.NO_TTL;
         }
 
         @Override
         public double score() {
-            return PackedScore.read(row, row.next(at));
+            return PackedScore.read(container, container.next(at));
         }
     }
 
     private static final class ListElements extends ElementIterator {
         private final DataReader data;
-        private final TreeIterator rows;
-        private ListpackReader row;
+        private final TreeIterator listpacks;
+        private ListpackReader container;
         private int at;
 
         ListElements(DataReader data, int root) {
             this.data = data;
-            this.rows = CountedBTree.iterator(data, root);
-            rows.next(); // a list is never empty
-            this.row = new ListpackReader(data, rows.record(), rows.number());
+            this.listpacks = CountedBTree.iterator(data, root);
+            listpacks.next(); // a list is never empty
+            this.container = new ListpackReader(data, listpacks.record(), listpacks.number());
         }
 
         @Override
         public long size() {
-            return rows.size();
+            return listpacks.size();
         }
 
         @Override
         public boolean next() {
-            at = at == 0 ? row.first() : row.next(at);
-            if (at == 0 && rows.next()) {
-                row = new ListpackReader(data, rows.record(), rows.number());
-                at = row.first();
+            at = at == 0 ? container.first() : container.next(at);
+            if (at == 0 && listpacks.next()) {
+                container = new ListpackReader(data, listpacks.record(), listpacks.number());
+                at = container.first();
             }
             return at != 0;
         }
 
         @Override
         public StoredBytes storedElement() {
-            return StoredBytes.of(row, at);
+            return StoredBytes.of(container, at);
         }
     }
 
     private static final class IntsetElements extends ElementIterator {
         private final DataReader data;
-        private final long row;
-        private int place = -1;
+        private final long container;
+        private int index = -1;
 
         IntsetElements(DataReader data, int root) {
             this.data = data;
-            this.row = data.at(root);
+            this.container = data.at(root);
         }
 
         @Override
         public long size() {
-            return Intset.size(data, row);
+            return Intset.size(data, container);
         }
 
         @Override
         public boolean next() {
-            return ++place < size();
+            return ++index < size();
         }
 
         @Override
         public StoredBytes storedElement() {
-            return new StoredBytes.OnHeap(DecimalText.bytes(Intset.at(data, row, place)));
+            return new StoredBytes.OnHeap(DecimalText.bytes(Intset.at(data, container, index)));
         }
     }
 

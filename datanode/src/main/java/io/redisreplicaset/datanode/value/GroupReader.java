@@ -45,8 +45,8 @@ public class GroupReader {
         return data.getLong(data.at(record) + READ);
     }
 
-    private int tree(int place) {
-        return data.getInt(data.at(record) + place);
+    private int tree(int fieldOffset) {
+        return data.getInt(data.at(record) + fieldOffset);
     }
 
     public long pendingCount() {

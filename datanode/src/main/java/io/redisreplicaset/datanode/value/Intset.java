@@ -107,8 +107,8 @@ final class Intset {
         int index = -1 - found;
         int size = size();
         int width = Math.max(width(), widthOf(number));
-        long room = memory.sizeOf(reference);
-        if (width == width() && HEADER + (size + 1L) * width <= room && isFreeToWrite(size + 1)) {
+        long capacity = memory.sizeOf(reference);
+        if (width == width() && HEADER + (size + 1L) * width <= capacity && isFreeToWrite(size + 1)) {
             long at = start() + HEADER + (long) index * width;
             memory.willWrite(start(), HEADER);
             memory.willWrite(at, (size + 1L - index) * width);

@@ -61,7 +61,7 @@ public final class ListValue extends CollectionValue {
         return isListpack() ? listpack().size() : CountedBTree.size(memory, root());
     }
 
-    private boolean hasRoom(Listpack listpack, int length) {
+    private boolean hasSpace(Listpack listpack, int length) {
         EncodingLimits limits = parts.limits();
         return !limits.isAloneInList(length)
                 && limits.packsInList(listpack.size() + 1L, (long) listpack.length() + length + ELEMENT_OVERHEAD);
@@ -85,7 +85,7 @@ public final class ListValue extends CollectionValue {
     public void insert(long index, byte[] element, int offset, int length) {
         if (isListpack()) {
             Listpack listpack = listpack();
-            if (listpack.size() == 0 || hasRoom(listpack, length)) {
+            if (listpack.size() == 0 || hasSpace(listpack, length)) {
                 listpack.insertBefore(index == listpack.size() ? 0 : listpack.at((int) index), element, offset, length);
                 updateRoot(Encoding.SHORT_LIST, listpack.reference());
                 return;
@@ -102,7 +102,7 @@ public final class ListValue extends CollectionValue {
 
     private void push(TreeEnd end, byte[] element, int offset, int length) {
         Listpack listpack = end.listpack(memory, root());
-        if (!hasRoom(listpack, length)) {
+        if (!hasSpace(listpack, length)) {
             pushIntoNewListpack(end, element, offset, length);
             return;
         }
@@ -124,14 +124,14 @@ public final class ListValue extends CollectionValue {
         updateEntry(cursor, full);
         // Preallocate at the full neighbor's size only in a long list, and not if that neighbor holds a single element,
         // which can be arbitrarily large.
-        boolean takesRoomAhead = full.size() > 1 && size() >= (long) LONG_LIST_LISTPACKS * full.size();
-        int roomBytes = takesRoomAhead ? full.length() : 0;
+        boolean preallocates = full.size() > 1 && size() >= (long) LONG_LIST_LISTPACKS * full.size();
+        int capacityBytes = preallocates ? full.length() : 0;
         if (end == TreeEnd.FIRST) {
-            Listpack listpack = Listpack.createForPrepend(memory, roomBytes);
+            Listpack listpack = Listpack.createForPrepend(memory, capacityBytes);
             listpack.prepend(element, offset, length);
             cursor.insertBefore(listpack.gap(), listpack.reference(), 1);
         } else {
-            Listpack listpack = Listpack.create(memory, roomBytes);
+            Listpack listpack = Listpack.create(memory, capacityBytes);
             listpack.insertBefore(0, element, offset, length);
             cursor.insertAfter(0, listpack.reference(), 1);
         }
@@ -152,7 +152,7 @@ public final class ListValue extends CollectionValue {
         if (isBetween && index > 0) {
             TreeCursor before = tree.at(index - 1);
             Listpack listpack = listpack(before);
-            if (hasRoom(listpack, length)) {
+            if (hasSpace(listpack, length)) {
                 listpack.insertBefore(0, element, offset, length);
                 updateEntry(before, listpack);
                 return;
@@ -161,7 +161,7 @@ public final class ListValue extends CollectionValue {
         if (!here.isAtEnd()) {
             Listpack listpack = listpack(here);
             int localIndex = (int) (index - here.position());
-            if (hasRoom(listpack, length)) {
+            if (hasSpace(listpack, length)) {
                 listpack.insertBefore(listpack.at(localIndex), element, offset, length);
                 updateEntry(here, listpack);
                 return;
@@ -258,7 +258,7 @@ public final class ListValue extends CollectionValue {
     public void set(long index, byte[] element, int offset, int length) {
         TreeCursor cursor = isListpack() ? null : tree().at(index);
         Listpack listpack = cursor == null ? listpack() : listpack(cursor);
-        if (listpack.size() > 1 && !hasRoom(listpack, length)) {
+        if (listpack.size() > 1 && !hasSpace(listpack, length)) {
             remove(index, 1);
             insert(index, element, offset, length);
             return;

@@ -111,8 +111,8 @@ public final class SetValue extends CollectionValue {
     private void becomeStrings(int next) {
         Intset numbers = numbers();
         Listpack listpack = Listpack.create(memory);
-        for (int place = 0; place < numbers.size(); place++) {
-            listpack.append(DecimalText.bytes(numbers.at(place)));
+        for (int index = 0; index < numbers.size(); index++) {
+            listpack.append(DecimalText.bytes(numbers.at(index)));
         }
         memory.free(numbers.reference());
         updateRoot(Encoding.SHORT_SET, listpack.reference());

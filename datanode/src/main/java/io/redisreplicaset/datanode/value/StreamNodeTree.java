@@ -242,8 +242,8 @@ final class StreamNodeTree {
         return tree.size() * (average + StreamNode.RECORD_SIZE + OptionalTree.BYTES_PER_ENTRY) + tree.bytes();
     }
 
-    boolean freeIncrementally(int maxRows) {
-        return tree.freeIncrementally(maxRows, this::free);
+    boolean freeIncrementally(int maxNodes) {
+        return tree.freeIncrementally(maxNodes, this::free);
     }
 
     long compact(long from) {

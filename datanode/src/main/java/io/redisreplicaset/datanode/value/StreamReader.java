@@ -59,7 +59,7 @@ public class StreamReader {
     }
 
     public Iterator<StreamNode> nodes() {
-        return new RecordIterator<>(data, data.getInt(at), row -> new StreamNode(data, row));
+        return new RecordIterator<>(data, data.getInt(at), nodeRecord -> new StreamNode(data, nodeRecord));
     }
 
     /// The consumer groups, sorted by name.
@@ -69,7 +69,7 @@ public class StreamReader {
 
     /// Iterates over all entries of the stream, in id order.
     public StreamEntries entries() {
-        RecordIterator<Integer> nodes = new RecordIterator<>(data, data.getInt(at), row -> row);
+        RecordIterator<Integer> nodes = new RecordIterator<>(data, data.getInt(at), nodeRecord -> nodeRecord);
         return new StreamEntries(data, () -> nodes.hasNext() ? nodes.next() : 0, StreamId.FIRST, StreamId.LAST, false);
     }
 
@@ -78,8 +78,8 @@ public class StreamReader {
     /// Whether XDEL deleted an entry at or after `id`, in which case counters cannot give the number of remaining
     /// entries.
     public boolean hasTombstonesFrom(StreamId id) {
-        StreamId hole = highestDeletedId();
-        return length() > 0 && !hole.equals(StreamId.FIRST) && !hole.isBefore(firstId()) && !id.isAfter(hole);
+        StreamId tombstone = highestDeletedId();
+        return length() > 0 && !tombstone.equals(StreamId.FIRST) && !tombstone.isBefore(firstId()) && !id.isAfter(tombstone);
     }
 
     /// The number of entries ever added up to `id`; [GroupReader#UNKNOWN] if it cannot be determined.
@@ -90,9 +90,9 @@ public class StreamReader {
             return added;
         }
         StreamId first = firstId();
-        boolean isWhole =
+        boolean hasNoTombstones =
                 highestDeletedId().equals(StreamId.FIRST) || highestDeletedId().isBefore(first);
-        if (toLast > 0 || !isWhole || id.isAfter(first)) {
+        if (toLast > 0 || !hasNoTombstones || id.isAfter(first)) {
             return GroupReader.UNKNOWN;
         }
         return added - length() + (id.equals(first) ? 1 : 0);

@@ -27,18 +27,18 @@ public final class StreamValue extends CollectionValue {
     ///
     /// @param references the streams' root references; overwritten
     public static void prefetchTails(Memory memory, int[] references, int count) {
-        int withRows = 0;
+        int nonEmpty = 0;
         for (int i = 0; i < count; i++) {
             int tree = memory.getInt(memory.at(references[i]));
             if (tree != 0) {
-                references[withRows++] = tree;
+                references[nonEmpty++] = tree;
             }
         }
-        CountedBTree.prefetchLast(memory, references, withRows);
-        for (int i = 0; i < withRows; i++) {
+        CountedBTree.prefetchLast(memory, references, nonEmpty);
+        for (int i = 0; i < nonEmpty; i++) {
             references[i] = memory.getInt(memory.at(references[i]) + StreamNode.PACKED);
         }
-        memory.prefetch(references, 0, withRows);
+        memory.prefetch(references, 0, nonEmpty);
     }
 
     /// Returns a read-only view, valid until the stream changes.

@@ -46,7 +46,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_rule_that_is_none_takes_back_those_before_it() throws RuleException {
+    void an_invalid_rule_rolls_back_the_rules_before_it() throws RuleException {
         String before = user("on", "+get").line();
 
         assertThatExceptionOfType(RuleException.class)
@@ -137,7 +137,7 @@ final class UsersTest {
     }
 
     @Test
-    void a_file_replaces_all_users_or_none_and_tells_all_mistakes() throws RuleException {
+    void a_file_replaces_all_users_or_none_and_reports_all_errors() throws RuleException {
         User before = user("on", "+get");
 
         assertThatExceptionOfType(RuleException.class)
@@ -156,7 +156,7 @@ final class UsersTest {
     }
 
     @Test
-    void users_grow_only_within_their_room_and_can_always_shrink() throws RuleException {
+    void users_grow_only_within_their_budget_and_can_always_shrink() throws RuleException {
         List<String> pattern = List.of("~" + "x".repeat(1000));
         users.set("ann", pattern, 6000);
 

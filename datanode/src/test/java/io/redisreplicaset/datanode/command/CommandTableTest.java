@@ -53,7 +53,7 @@ final class CommandTableTest {
     }
 
     @Test
-    void a_renamed_command_is_found_by_its_new_name_and_by_the_old_one_in_history_alone() {
+    void a_renamed_command_keeps_its_old_name_only_in_the_replication_stream() {
         CommandTable table = EngineUnderTest.everyCommand();
         Command del = Objects.requireNonNull(table.command("del"));
         Command flush = Objects.requireNonNull(table.command("flushall"));

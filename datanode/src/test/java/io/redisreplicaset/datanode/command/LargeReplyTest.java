@@ -88,12 +88,12 @@ final class LargeReplyTest {
         assertThat(client.send(one.before)).doesNotStartWith("-");
         client.send("XGROUP CREATE k g 0");
         String before = state(node);
-        node.history();
+        node.takePropagated();
 
         assertThat(client.send(one.request)).isEqualTo(TOO_LARGE);
 
         assertThat(state(node)).isEqualTo(before);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     private static String state(EngineUnderTest node) {
@@ -105,18 +105,18 @@ final class LargeReplyTest {
     void a_script_changes_nothing_by_a_command_whose_reply_is_too_large() {
         client.send(LARGE_SET);
         String before = state(node);
-        node.history();
+        node.takePropagated();
 
         client.send("EVAL", "return redis.pcall('spop', 'k', 19)", "0");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(TOO_LARGE);
         assertThat(state(node)).isEqualTo(before);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
-    void a_reply_that_nobody_is_sent_has_the_same_bound() {
+    void a_suppressed_reply_has_the_same_limit() {
         client.send(LARGE_STRING);
         client.send("CLIENT REPLY OFF");
 
@@ -126,25 +126,25 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_transaction_that_turns_replies_on_may_have_no_room_for_its_own() {
+    void a_transaction_that_turns_replies_on_may_exceed_the_reply_limit() {
         client.send("SET", "k", "x".repeat(MAX_BYTES / 3 * 2));
 
-        String replies = client.sendTogether("GET k", "CLIENT REPLY OFF", "MULTI", "GET k", "CLIENT REPLY ON", "EXEC");
+        String replies = client.sendPipeline("GET k", "CLIENT REPLY OFF", "MULTI", "GET k", "CLIENT REPLY ON", "EXEC");
 
         assertThat(replies).endsWith(TOO_LARGE);
     }
 
     @Test
-    void a_transaction_goes_on_behind_a_reply_that_leaves_no_room() {
+    void a_transaction_continues_after_a_reply_that_reaches_the_limit() {
         for (int length = MAX_BYTES - 40; length < MAX_BYTES; length++) {
             client.send("SET", "large", "x".repeat(length));
-            client.sendTogether("MULTI", "GET large", "SET a 1 EX 100", "INCR n", "HGETDEL none FIELDS 1 f");
-            node.history();
+            client.sendPipeline("MULTI", "GET large", "SET a 1 EX 100", "INCR n", "HGETDEL none FIELDS 1 f");
+            node.takePropagated();
 
             assertThat(client.send("EXEC")).endsWith(", +OK, :" + (length - MAX_BYTES + 41) + ", [nil]]");
 
             long end = node.clock.unixMillis() + 100_000;
-            assertThat(node.history()).containsExactly("MULTI", "SET a 1 PXAT " + end, "INCR n", "EXEC");
+            assertThat(node.takePropagated()).containsExactly("MULTI", "SET a 1 PXAT " + end, "INCR n", "EXEC");
         }
     }
 
@@ -198,7 +198,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_consumer_gets_the_entries_of_a_stream_that_had_no_room_behind_another() {
+    void a_consumer_later_gets_the_entries_of_a_second_stream_that_did_not_fit() {
         addEntries("k");
         addEntries("l");
 
@@ -220,7 +220,7 @@ final class LargeReplyTest {
     }
 
     @Test
-    void a_consumer_claims_as_many_entries_as_it_can_be_sent_and_hears_where_to_go_on() {
+    void xautoclaim_claims_as_many_entries_as_fit_and_returns_a_cursor() {
         addEntries("k");
         client.send("XREADGROUP GROUP g other STREAMS k >");
         client.send("XREADGROUP GROUP g other STREAMS k >");

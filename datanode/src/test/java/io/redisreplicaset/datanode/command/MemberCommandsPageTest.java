@@ -44,7 +44,7 @@ final class MemberCommandsPageTest {
         Set<String> reachable = new TreeSet<>();
         commands().forEach(reachable::add);
         replace(reachable, "DEBUG", subcommandsInHelp(node.ask("DEBUG HELP")));
-        replace(reachable, "REPLICASET", subcommandsInHelp(node.order("HELP")));
+        replace(reachable, "REPLICASET", subcommandsInHelp(node.coordinatorCommand("HELP")));
         replace(
                 reachable,
                 "REPLCONF",

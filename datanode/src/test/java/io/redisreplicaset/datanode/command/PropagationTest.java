@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.Transcript.Section;
-import io.redisreplicaset.datanode.command.Transcript.Turn;
+import io.redisreplicaset.datanode.command.Transcript.Step;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.resp.Request;
@@ -24,23 +24,23 @@ final class PropagationTest {
     private ClientUnderTest client = node.client();
 
     @BeforeEach
-    void a_history_that_stands_in_database_0() {
+    void startStreamInDatabase0() {
         node = new EngineUnderTest("enable-debug-command yes", "save \"\"");
         client = node.client();
         client.send("SET x x");
         client.send("DEL x");
-        node.history();
+        node.takePropagated();
     }
 
     private List<String> after(String... lines) {
         for (String line : lines) {
             client.send(line);
         }
-        return node.history();
+        return node.takePropagated();
     }
 
     @TestFactory
-    Stream<DynamicTest> commands_are_told_as_redis_tells_them() {
+    Stream<DynamicTest> commands_are_propagated_as_in_redis() {
         return Stream.of("propagation", "propagation-of-elements", "propagation-of-expiry", "propagation-of-streams")
                 .flatMap(file -> Transcript.read(file).stream())
                 .map(section -> DynamicTest.dynamicTest(section.heading(), () -> play(section)));
@@ -48,44 +48,44 @@ final class PropagationTest {
 
     /// Scripts run at the end of an event-loop iteration.
     @TestFactory
-    Stream<DynamicTest> scripts_are_told_by_what_they_change() {
+    Stream<DynamicTest> scripts_are_propagated_by_their_effects() {
         return Transcript.read("propagation-of-scripts").stream()
                 .map(section -> DynamicTest.dynamicTest(section.heading(), () -> play(section)));
     }
 
     private void play(Section section) {
-        a_history_that_stands_in_database_0();
-        for (Turn turn : section.turns()) {
-            if (turn.client().isEmpty()) {
-                node.clock.advanceMillis(Long.parseLong(turn.said().replace(" ms", "")));
+        startStreamInDatabase0();
+        for (Step step : section.steps()) {
+            if (step.client().isEmpty()) {
+                node.clock.advanceMillis(Long.parseLong(step.input().replace(" ms", "")));
                 continue;
             }
-            client.send(turn.words());
+            client.send(step.words());
             if (client.client().isBlocked()) {
-                node.turn();
+                node.runIteration();
             }
 
-            assertThat(node.history().stream()
+            assertThat(node.takePropagated().stream()
                             .map(line -> line.replaceAll("\\b1[67]\\d{11}\\b", "<ms>"))
                             .toList())
-                    .as(turn.place())
-                    .isEqualTo(turn.followed());
+                    .as(step.location())
+                    .isEqualTo(step.expectedLines());
         }
     }
 
     @Test
-    void begins_by_saying_in_which_database_it_stands() {
+    void the_replication_stream_begins_with_select() {
         EngineUnderTest fresh = new EngineUnderTest();
         ClientUnderTest itsClient = fresh.client();
 
         itsClient.send("SELECT 3");
-        itsClient.sendTogether("MULTI", "SET a 1", "SET b 1", "EXEC");
+        itsClient.sendPipeline("MULTI", "SET a 1", "SET b 1", "EXEC");
 
-        assertThat(fresh.history()).containsExactly("SELECT 3", "MULTI", "SET a 1", "SET b 1", "EXEC");
+        assertThat(fresh.takePropagated()).containsExactly("SELECT 3", "MULTI", "SET a 1", "SET b 1", "EXEC");
     }
 
     @Test
-    void tells_the_moment_of_an_end_to_the_millisecond() {
+    void propagates_absolute_expiry_times_in_milliseconds() {
         long now = node.clock.unixMillis();
 
         assertThat(after("SET a 1 EX 100", "PEXPIRE a 5", "GETEX a PX 7", "SETEX a 2 v"))
@@ -98,7 +98,7 @@ final class PropagationTest {
 
     /// Redis propagates the condition too, but a replica with another version or clock might evaluate it differently.
     @Test
-    void tells_an_expiry_that_was_decided_without_its_condition() {
+    void propagates_an_expiry_without_its_condition() {
         long now = node.clock.unixMillis();
 
         assertThat(after("SET a 1 EX 100", "EXPIRE a 200 GT", "EXPIRE a 50 LT XX", "EXPIRE a 60 LT"))
@@ -114,8 +114,8 @@ final class PropagationTest {
     }
 
     @Test
-    void tells_nothing_while_the_history_is_somebody_elses() {
-        node.surroundings.isReplica = true;
+    void a_writable_replica_propagates_nothing() {
+        node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
         assertThat(after("SET a 1", "INCRBYFLOAT f 1", "FLUSHALL", "PUBLISH c m", "EXPIRE f 1"))
@@ -123,21 +123,21 @@ final class PropagationTest {
     }
 
     @Test
-    void tells_nothing_of_what_comes_from_upstream() {
-        node.surroundings.isReplica = true;
+    void does_not_propagate_commands_from_upstream() {
+        node.dependencies.isReplica = true;
 
         node.fromUpstream("SET", "a", "1");
 
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
         assertThat(node.stored(0)).isEqualTo(1);
     }
 
     @Test
-    void ends_what_belongs_to_the_history_before_a_change_of_roles() {
+    void closes_the_propagated_transaction_before_a_role_change() {
         // Sentinel changes the role and the settings in one transaction.
         assertThat(after("MULTI", "SET a 1", "SET b 1", "REPLICAOF NO ONE", "SET c 1", "EXEC"))
                 .containsExactly("MULTI", "SET a 1", "SET b 1", "EXEC", "SET c 1");
-        assertThat(node.surroundings.asked).containsExactly("promote");
+        assertThat(node.dependencies.recordedCalls).containsExactly("promote");
     }
 
     @Test
@@ -157,20 +157,20 @@ final class PropagationTest {
     }
 
     @Test
-    void a_large_request_is_told_once_and_behind_what_it_met() {
+    void a_large_request_is_propagated_once_after_the_del_of_an_expired_key() {
         client.send("SET old x PX 1");
-        node.history();
+        node.takePropagated();
         node.clock.advanceMillis(2);
         String large = "SET old " + "v".repeat(100_000);
 
-        asItArrives(large);
-        asItArrives("SET next x");
+        runFromBuffer(large);
+        runFromBuffer("SET next x");
 
-        assertThat(node.history()).containsExactly("MULTI", "DEL old", large, "EXEC", "SET next x");
+        assertThat(node.takePropagated()).containsExactly("MULTI", "DEL old", large, "EXEC", "SET next x");
     }
 
     /// Runs a command parsed from a RESP buffer, then overwrites the buffer, which is valid only during the command.
-    private void asItArrives(String line) {
+    private void runFromBuffer(String line) {
         RespWriter wire = new RespWriter();
         wire.request(Request.of(line.split(" ", -1)));
         RequestParser parser = new RequestParser();

@@ -11,15 +11,15 @@ import java.util.Objects;
 /// Parses a file of recorded commands and their output. Each section has a sentence as its heading. In a section, `x>
 /// words` is a command from client x (`> words` if there is one client), followed by the expected lines.
 final class Transcript {
-    /// @param turns the commands and delays of the section, in order
-    record Section(String heading, List<Turn> turns) {}
+    /// @param steps the commands and delays of the section, in order
+    record Section(String heading, List<Step> steps) {}
 
     /// @param client the client's letter, `a` by default; empty for a line that is not a command
-    /// @param said the command as written in the file
-    /// @param followed the expected lines after the command
-    record Turn(String place, String client, String said, List<String> followed) {
+    /// @param input the command as written in the file
+    /// @param expectedLines the expected lines after the command
+    record Step(String location, String client, String input, List<String> expectedLines) {
         byte[][] words() {
-            byte[] bytes = said.getBytes(StandardCharsets.ISO_8859_1);
+            byte[] bytes = input.getBytes(StandardCharsets.ISO_8859_1);
             return QuotedWords.split(bytes, 0, bytes.length).toArray(byte[][]::new);
         }
     }
@@ -35,18 +35,18 @@ final class Transcript {
             if (line.startsWith("## ")) {
                 sections.add(new Section(line.substring(3), new ArrayList<>()));
             } else if (!line.isEmpty() && !sections.isEmpty()) {
-                List<Turn> turns = sections.getLast().turns;
+                List<Step> steps = sections.getLast().steps;
                 int mark = line.indexOf("> ");
                 if (mark == 0 || mark == 1) {
-                    turns.add(new Turn(
+                    steps.add(new Step(
                             name + " line " + (i + 1) + ": " + line,
                             mark == 0 ? "a" : line.substring(0, 1),
                             line.substring(mark + 2),
                             new ArrayList<>()));
                 } else if (line.startsWith("... ")) {
-                    turns.add(new Turn(name + " line " + (i + 1), "", line.substring(4), List.of()));
+                    steps.add(new Step(name + " line " + (i + 1), "", line.substring(4), List.of()));
                 } else {
-                    turns.getLast().followed.add(line);
+                    steps.getLast().expectedLines.add(line);
                 }
             }
         }

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.Transcript.Section;
-import io.redisreplicaset.datanode.command.Transcript.Turn;
+import io.redisreplicaset.datanode.command.Transcript.Step;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +70,7 @@ final class TranscriptTest {
             "watch");
 
     /// Commands that are not propagated, as in Redis: test keys, and the size at which a HyperLogLog becomes dense.
-    private static final List<String> NOT_TOLD = List.of("DEBUG POPULATE", "CONFIG SET hll-sparse-max-bytes");
+    private static final List<String> NOT_PROPAGATED = List.of("DEBUG POPULATE", "CONFIG SET hll-sparse-max-bytes");
 
     @TestFactory
     Stream<DynamicContainer> answers_as_redis_does() {
@@ -84,12 +84,12 @@ final class TranscriptTest {
     private static void play(Section section) {
         EngineUnderTest node = new EngineUnderTest("enable-debug-command yes", "save \"\"");
         Map<String, ClientUnderTest> clients = new HashMap<>();
-        for (Turn turn : section.turns()) {
-            ClientUnderTest client = clients.computeIfAbsent(turn.client(), name -> node.client());
+        for (Step step : section.steps()) {
+            ClientUnderTest client = clients.computeIfAbsent(step.client(), name -> node.client());
 
-            byte[][] words = withIds(turn.words(), name -> clients.computeIfAbsent(name, _ -> node.client()));
-            List<String> actual = new ArrayList<>(client.isGone() ? List.of() : lines(client.send(words)));
-            node.turn();
+            byte[][] words = withIds(step.words(), name -> clients.computeIfAbsent(name, _ -> node.client()));
+            List<String> actual = new ArrayList<>(client.isDisconnected() ? List.of() : lines(client.send(words)));
+            node.runIteration();
             actual.addAll(lines(client.received()));
             clients.forEach((name, other) -> {
                 if (other != client) {
@@ -97,9 +97,9 @@ final class TranscriptTest {
                 }
             });
 
-            assertThat(actual).as(turn.place()).isEqualTo(turn.followed());
+            assertThat(actual).as(step.location()).isEqualTo(step.expectedLines());
         }
-        if (section.turns().stream().noneMatch(turn -> NOT_TOLD.stream().anyMatch(turn.said()::startsWith))) {
+        if (section.steps().stream().noneMatch(step -> NOT_PROPAGATED.stream().anyMatch(step.input()::startsWith))) {
             assertThat(node.replica().digest()).as("the data of a replica").isEqualTo(node.digest());
         }
     }

@@ -55,14 +55,14 @@ final class OutputLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"master 1 2 3", "foo 1 2 3"})
-    void refuse_a_class_that_is_none(String words) {
+    void reject_an_invalid_class(String words) {
         assertThatThrownBy(() -> type.parse(List.of(words)))
                 .hasMessage("Invalid client class specified in buffer limit configuration.");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"normal x 2 3", "normal 1 x 3", "normal 1 2 x", "normal 1 2 -3", "normal -1 2 3"})
-    void refuse_limits_that_are_none(String words) {
+    void reject_invalid_limits(String words) {
         assertThatThrownBy(() -> type.parse(List.of(words)))
                 .hasMessage("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
     }

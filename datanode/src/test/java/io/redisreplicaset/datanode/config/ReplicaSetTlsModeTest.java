@@ -17,7 +17,7 @@ final class ReplicaSetTlsModeTest {
             required,  yes,      tls,       false
             required,  yes,      certified, true
             """)
-    void a_client_that_is_passed_on_is_taken_if_it_could_have_come_by_itself(
+    void a_forwarded_client_is_accepted_if_it_could_have_connected_directly(
             String mode, String authClients, String arrival, boolean isTaken) {
         Settings settings = new Settings();
         settings.set(Directives.REPLICASET_TLS, mode);

@@ -142,7 +142,7 @@ final class ValueTypeTest {
     }
 
     @Test
-    void a_class_of_events_that_is_none_is_refused() {
+    void an_invalid_event_class_is_rejected() {
         refuses(new EventClasses(), "KEQ", "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
         refuses(new EventClasses(), "K E", "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
     }

@@ -45,7 +45,7 @@ public final class ClientUnderTest {
     /// Sends several requests as one pipeline.
     ///
     /// @return their replies, one per line
-    public String sendTogether(String... lines) {
+    public String sendPipeline(String... lines) {
         Request[] requests = new Request[lines.length];
         for (int i = 0; i < lines.length; i++) {
             requests[i] = Request.of(lines[i].split(" ", -1));
@@ -77,7 +77,7 @@ public final class ClientUnderTest {
     }
 
     /// Whether the engine has closed the connection.
-    public boolean isGone() {
+    public boolean isDisconnected() {
         return connection.isClosed || connection.closesAfterFlush;
     }
 

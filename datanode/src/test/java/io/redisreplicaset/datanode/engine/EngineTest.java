@@ -26,7 +26,7 @@ final class EngineTest {
     }
 
     @Test
-    void a_time_to_live_does_not_begin_before_a_slow_request_of_the_same_burst() {
+    void a_ttl_does_not_begin_before_a_slow_request_of_the_same_pipeline() {
         node.engine.beginBurst(client.client());
         node.clock.advanceMillis(1_000);
         node.engine.run(client.client(), Request.of("KEYS", "*"));
@@ -55,7 +55,7 @@ final class EngineTest {
         client.send("SET large " + "x".repeat(700_000));
         long before = node.core.diagnostics().stats().netOutputBytes;
 
-        String replies = client.sendTogether("GET large", "GET large", "PING");
+        String replies = client.sendPipeline("GET large", "GET large", "PING");
 
         assertThat(node.core.diagnostics().stats().netOutputBytes - before).isEqualTo(2 * 700_011L + 7);
         assertThat(replies).endsWith("+PONG");
@@ -66,23 +66,23 @@ final class EngineTest {
         ClientUnderTest other = node.client();
         client.send("CLIENT PAUSE 1000 ALL");
 
-        assertThat(other.sendTogether("GET a", "PING")).isEmpty();
-        node.pass(999);
+        assertThat(other.sendPipeline("GET a", "PING")).isEmpty();
+        node.advanceTime(999);
         assertThat(other.received()).isEmpty();
-        node.pass(1);
+        node.advanceTime(1);
 
         assertThat(other.received()).isEqualTo("nil");
         assertThat(other.connection.resumed).isEqualTo(1);
     }
 
     @Test
-    void a_pause_can_be_ended_by_whoever_steers_the_node() {
+    void client_unpause_ends_a_pause() {
         ClientUnderTest other = node.client();
         client.send("CLIENT PAUSE 1000000 ALL");
         other.send("PING");
 
         assertThat(client.send("CLIENT UNPAUSE")).isEqualTo("+OK");
-        node.turn();
+        node.runIteration();
 
         assertThat(other.received()).isEqualTo("+PONG");
     }
@@ -94,7 +94,7 @@ final class EngineTest {
         assertThat(client.send("GET a")).isEqualTo("nil");
         assertThat(node.client().send("PUBLISH c m")).isEmpty();
         assertThat(client.send("SET a 1")).isEmpty();
-        node.pass(1000);
+        node.advanceTime(1000);
         assertThat(client.received()).isEqualTo("+OK");
     }
 
@@ -102,9 +102,9 @@ final class EngineTest {
     void a_request_that_is_held_is_judged_again_when_it_runs() {
         client.send("CLIENT PAUSE 1000 WRITE");
         client.send("SET a 1");
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
-        node.pass(1000);
+        node.advanceTime(1000);
 
         assertThat(client.received()).isEqualTo("-READONLY You can't write against a read only replica.");
     }
@@ -116,11 +116,11 @@ final class EngineTest {
         other.send("SET a 1");
 
         other.disconnect();
-        node.pass(1000);
+        node.advanceTime(1000);
 
         assertThat(node.stored(0)).isZero();
         assertThat(node.core.clientState().clients().size()).isEqualTo(1);
-        assertThat(node.surroundings.asked).contains("client gone");
+        assertThat(node.dependencies.recordedCalls).contains("client gone");
     }
 
     @Test
@@ -141,11 +141,11 @@ final class EngineTest {
     void the_end_of_the_process_holds_writes_until_it_is_taken_back() {
         node.engine.holdWrites(WritePauseReason.SHUTDOWN, true);
         assertThat(client.send("SET a 1")).isEmpty();
-        node.pass(100_000);
+        node.advanceTime(100_000);
         assertThat(client.received()).isEmpty();
 
         node.engine.holdWrites(WritePauseReason.SHUTDOWN, false);
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo("+OK");
     }
@@ -157,9 +157,9 @@ final class EngineTest {
         subscriber.send("SUBSCRIBE c");
         ClientUnderTest busy = node.client();
 
-        node.pass(6_000);
+        node.advanceTime(6_000);
         busy.send("PING");
-        node.pass(6_000);
+        node.advanceTime(6_000);
 
         assertThat(client.connection.isClosed).isTrue();
         assertThat(subscriber.connection.isClosed).isFalse();
@@ -171,7 +171,7 @@ final class EngineTest {
         client.send("CONFIG SET timeout 10");
         client.send("MONITOR");
 
-        node.pass(12_000);
+        node.advanceTime(12_000);
 
         assertThat(client.connection.isClosed).isFalse();
     }
@@ -180,13 +180,13 @@ final class EngineTest {
     void a_client_that_has_waited_for_a_key_is_idle_only_from_its_answer_on() {
         client.send("CONFIG SET timeout 10");
         client.send("BLPOP jobs 0");
-        node.pass(12_000);
+        node.advanceTime(12_000);
 
         node.client().send("RPUSH jobs first");
-        node.pass(6_000);
+        node.advanceTime(6_000);
         assertThat(client.connection.isClosed).isFalse();
 
-        node.pass(6_000);
+        node.advanceTime(6_000);
         assertThat(client.connection.isClosed).isTrue();
     }
 
@@ -198,7 +198,7 @@ final class EngineTest {
         node.engine.run(client.client(), Request.of("KEYS", "*"));
         node.engine.endBurst(client.client());
 
-        node.turn();
+        node.runIteration();
 
         assertThat(client.connection.isClosed).isFalse();
     }
@@ -208,17 +208,17 @@ final class EngineTest {
         client.send("CONFIG SET timeout 10");
         for (int left = 3; left > 0; left--) {
             client.connection.pendingBytes = left * 1_000_000L;
-            node.pass(6_000);
+            node.advanceTime(6_000);
         }
         assertThat(client.connection.isClosed).isFalse();
 
-        node.pass(12_000);
+        node.advanceTime(12_000);
         assertThat(client.connection.isClosed).isTrue();
     }
 
     @Test
     void an_idle_client_is_not_closed_by_default() {
-        node.pass(100_000_000);
+        node.advanceTime(100_000_000);
 
         assertThat(client.connection.isClosed).isFalse();
     }
@@ -226,29 +226,29 @@ final class EngineTest {
     @Test
     void parts_have_their_ticks_hz_times_a_second() {
         client.send("CONFIG SET hz 50");
-        node.pass(100);
-        node.surroundings.asked.clear();
+        node.advanceTime(100);
+        node.dependencies.recordedCalls.clear();
 
         for (int i = 0; i < 1000; i++) {
-            node.pass(1);
+            node.advanceTime(1);
         }
 
-        assertThat(Collections.frequency(node.surroundings.asked, "tick")).isBetween(49, 51);
+        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick")).isBetween(49, 51);
     }
 
     @Test
-    void the_loop_may_sleep_until_the_next_tick_or_until_a_part_wants_its_turn() {
-        node.turn();
+    void the_loop_may_sleep_until_the_next_tick_or_until_a_task_is_due() {
+        node.runIteration();
         assertThat(node.engine.maySleepNanos()).isEqualTo(100_000_000);
         node.clock.advanceMillis(40);
         assertThat(node.engine.maySleepNanos()).isEqualTo(60_000_000);
 
-        node.surroundings.partWantsTurnWithinNanos = 5;
+        node.dependencies.taskDueInNanos = 5;
         assertThat(node.engine.maySleepNanos()).isEqualTo(5);
     }
 
     @Test
-    void clients_are_dropped_and_those_who_wait_are_told_why() {
+    void clients_are_dropped_and_blocked_ones_get_an_error() {
         ClientUnderTest waiting = node.client();
         ClientUnderTest replica = node.client();
         replica.client().kind(Client.Kind.REPLICA);
@@ -265,12 +265,12 @@ final class EngineTest {
         assertThat(client.received()).isEmpty();
         assertThat(replica.connection.isClosed).isFalse();
         assertThat(coordinator.connection.isClosed).isFalse();
-        node.pass(1000);
+        node.advanceTime(1000);
         assertThat(node.stored(0)).isZero();
     }
 
     @Test
-    void those_who_wait_for_replicas_hear_that_this_is_one_now() {
+    void clients_in_wait_get_an_error_on_demotion() {
         client.send("SET a 1");
         client.send("WAIT 1 0");
 
@@ -281,9 +281,9 @@ final class EngineTest {
     }
 
     @Test
-    void who_waits_behind_a_reply_that_is_held_hears_nothing_before_it() {
+    void the_error_of_a_blocked_client_does_not_overtake_a_held_reply() {
         node.core.writePath().replyGate().on(true);
-        client.sendTogether("SET a 1", "WAIT 1 0");
+        client.sendPipeline("SET a 1", "WAIT 1 0");
 
         node.engine.endWaits("UNBLOCKED somebody else is the master");
 
@@ -298,15 +298,15 @@ final class EngineTest {
 
         client.send(new byte[0][]);
 
-        assertThat(node.surroundings.asked).containsExactly("heard from a replica");
+        assertThat(node.dependencies.recordedCalls).containsExactly("heard from a replica");
     }
 
     @Test
-    void a_table_that_grew_is_put_in_order_while_nobody_asks() {
+    void a_table_that_grew_is_rehashed_while_idle() {
         for (int i = 0; i < 5000; i++) {
             client.send("SET k" + i + " v");
         }
-        node.pass(100);
+        node.advanceTime(100);
 
         assertThat(client.send("DBSIZE")).isEqualTo(":5000");
         assertThat(client.send("SCAN 0 COUNT 5000")).contains("k");
@@ -316,7 +316,7 @@ final class EngineTest {
     void a_message_to_oneself_keeps_its_place_among_the_replies() {
         client.send("HELLO 3");
 
-        assertThat(client.sendTogether("SUBSCRIBE c", "PUBLISH c m", "PING"))
+        assertThat(client.sendPipeline("SUBSCRIBE c", "PUBLISH c m", "PING"))
                 .isEqualTo(">[\"subscribe\", \"c\", :1]\n>[\"message\", \"c\", \"m\"]\n:1\n+PONG");
     }
 

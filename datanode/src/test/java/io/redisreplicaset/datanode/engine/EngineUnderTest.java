@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
 /// The replication stream is recorded from the start, as if a replica were attached.
 public final class EngineUnderTest {
     public final VirtualClock clock = new VirtualClock();
-    public final FakeSurroundings surroundings;
+    public final FakeEngineDependencies dependencies;
     public final List<String> logged = new ArrayList<>();
     public final EngineCore core;
     public final ConfigChanges config;
@@ -80,28 +80,28 @@ public final class EngineUnderTest {
                 random,
                 memory,
                 new UnpooledByteBufAllocator(false, true));
-        surroundings = new FakeSurroundings(core);
-        surroundings.isMember = isMember;
-        config = inForce(core, surroundings.file);
+        dependencies = new FakeEngineDependencies(core);
+        dependencies.isMember = isMember;
+        config = inForce(core, dependencies.file);
         if (maxReplyBytes < Integer.MAX_VALUE) {
             core.memoryLimits().use().bufferLimits(new BufferLimits(3L * maxReplyBytes, 1 << 20));
         }
         if (isMember) {
             config.belongsToSet();
         }
-        core.writePath().propagation().closedWhile(() -> surroundings.isReplica);
+        core.writePath().propagation().closedWhile(() -> dependencies.isReplica);
         EnginePorts fakes = new EnginePorts(
-                surroundings.replication,
-                surroundings.snapshots,
+                dependencies.replication,
+                dependencies.snapshots,
                 config,
-                surroundings.membership,
-                surroundings.transfers::add,
-                surroundings.process,
-                surroundings.circumstances,
-                List.of(surroundings.part),
+                dependencies.membership,
+                dependencies.transfers::add,
+                dependencies.process,
+                dependencies.serverState,
+                List.of(dependencies.part),
                 List.of(), Optional.empty());
-        Client nobody = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
-        engine = new Engine(core, commands, wiring.parts(core, fakes), nobody);
+        Client internalClient = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
+        engine = new Engine(core, commands, wiring.parts(core, fakes), internalClient);
         core.writePath().stream().enableBacklog();
         cursor = core.writePath().stream().cursorAt(1);
     }
@@ -118,7 +118,7 @@ public final class EngineUnderTest {
 
     /// Creates an engine on the caller's memory without a replication backlog, for the benchmarks in `src/jmh`.
     public static EngineUnderTest withoutHistory(Memory memory) {
-        return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE).forgetHistory();
+        return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE).stopRecordingStream();
     }
 
     /// Replaces some of the fakes with real components.
@@ -126,14 +126,15 @@ public final class EngineUnderTest {
         EnginePorts parts(EngineCore core, EnginePorts fakes);
     }
 
-    /// Creates an engine with real components. They control the replication backlog, so [#history] returns nothing.
+    /// Creates an engine with real components. They control the replication backlog, so [#takePropagated] returns
+    /// nothing.
     public static EngineUnderTest wired(long seed, Wiring wiring, String... configuration) {
         Memory memory = CheckedMemory.reserve();
         return new EngineUnderTest(memory, new Random(seed), false, Integer.MAX_VALUE, wiring, configuration)
-                .forgetHistory();
+                .stopRecordingStream();
     }
 
-    private EngineUnderTest forgetHistory() {
+    private EngineUnderTest stopRecordingStream() {
         cursor.close();
         core.writePath().stream().disableBacklog();
         return this;
@@ -190,7 +191,7 @@ public final class EngineUnderTest {
     }
 
     /// Runs one event-loop iteration without input.
-    public void turn() {
+    public void runIteration() {
         engine.endOfIteration();
         engine.outputIsSent();
         noticeClosed();
@@ -199,7 +200,7 @@ public final class EngineUnderTest {
     /// Reports closed connections to the engine after the operation that closed them, as the event loop does.
     void noticeClosed() {
         for (ClientUnderTest client : List.copyOf(clients)) {
-            if (client.isGone()) {
+            if (client.isDisconnected()) {
                 clients.remove(client);
                 client.disconnect();
             }
@@ -207,18 +208,18 @@ public final class EngineUnderTest {
     }
 
     /// Advances the clock, then runs one event-loop iteration.
-    public void pass(long millis) {
+    public void advanceTime(long millis) {
         clock.advanceMillis(millis);
-        turn();
+        runIteration();
     }
 
     /// Returns the commands appended to the replication stream since it was last read, one line each.
-    public List<String> history() {
-        return RequestText.lines(historyOfWords());
+    public List<String> takePropagated() {
+        return RequestText.lines(takePropagatedArguments());
     }
 
     /// Returns the unread commands of the replication stream, each as its arguments.
-    private List<byte[][]> historyOfWords() {
+    private List<byte[][]> takePropagatedArguments() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (ByteBuf block = cursor.next(); block != null; block = cursor.next()) {
             byte[] part = new byte[block.readableBytes()];
@@ -235,16 +236,16 @@ public final class EngineUnderTest {
     public EngineUnderTest replica() {
         EngineUnderTest replica = new EngineUnderTest(new Random(2));
         replica.clock.advanceMillis(clock.unixMillis() - replica.clock.unixMillis());
-        sendHistoryTo(replica);
+        replicateTo(replica);
         return replica;
     }
 
     /// Applies the unread replication stream to an existing node.
-    public void sendHistoryTo(EngineUnderTest replica) {
-        replica.surroundings.isReplica = true;
+    public void replicateTo(EngineUnderTest replica) {
+        replica.dependencies.isReplica = true;
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
-        for (byte[][] words : historyOfWords()) {
+        for (byte[][] words : takePropagatedArguments()) {
             replica.engine.beginUpstreamBurst();
             UnappliedCommand failed = replica.engine.runFromUpstream(upstream, Request.of(words), new RespWriter());
             if (failed != null) {

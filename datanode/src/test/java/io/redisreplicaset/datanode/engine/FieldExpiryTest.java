@@ -19,7 +19,7 @@ final class FieldExpiryTest {
     void a_hash_with_two_fields_of_which_one_expires() {
         client.send("HSET h a 1 b 2");
         client.send("HPEXPIRE h 100 FIELDS 1 a");
-        node.history();
+        node.takePropagated();
     }
 
     private String later(String line) {
@@ -39,13 +39,13 @@ final class FieldExpiryTest {
             }
             assertThat(client.send(line.toString())).isEqualTo(":1");
         }
-        node.history();
+        node.takePropagated();
     }
 
     /// One scan per draw would visit 20 billion fields. The timeout only ends such a hang.
     @Test
     @Timeout(value = 2, unit = TimeUnit.MINUTES)
-    void many_draws_walk_once_over_fields_whose_time_is_over() {
+    void hrandfield_scans_expired_fields_only_once() {
         many("h", 20 * MANY);
         client.send("HSETEX h EX 100 FIELDS 1 c 3");
 
@@ -57,10 +57,10 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void whoever_meets_a_field_whose_time_is_over_deletes_it() {
+    void an_expired_field_is_deleted_on_access() {
         assertThat(later("HGET h a")).isEqualTo("nil");
 
-        assertThat(node.history()).containsExactly("HDEL h a");
+        assertThat(node.takePropagated()).containsExactly("HDEL h a");
         assertThat(client.send("HLEN h")).isEqualTo(":1");
         assertThat(client.send("INFO stats")).contains("expired_subkeys:1\\r\\n");
     }
@@ -74,38 +74,38 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_sweep_deletes_fields_that_nobody_asks_for() {
-        node.pass(101);
+    void fields_expire_actively() {
+        node.advanceTime(101);
 
-        assertThat(node.history()).containsExactly("HDEL h a");
+        assertThat(node.takePropagated()).containsExactly("HDEL h a");
         assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
     }
 
     @Test
     void a_hash_goes_with_the_last_of_its_fields() {
         client.send("HPEXPIRE h 50 FIELDS 1 b");
-        node.history();
+        node.takePropagated();
 
         assertThat(later("EXISTS h")).isEqualTo(":0");
 
-        assertThat(node.history()).containsExactly("DEL h");
+        assertThat(node.takePropagated()).containsExactly("DEL h");
         assertThat(node.stored(0)).isZero();
     }
 
     @Test
-    void many_that_are_over_go_bit_by_bit_and_are_seen_by_nobody() {
+    void many_expired_fields_are_hidden_and_deleted_incrementally() {
         many("many");
         client.send("HSET many stays 1");
-        node.history();
+        node.takePropagated();
 
         assertThat(later("HGETALL many")).isEqualTo("[\"stays\", \"1\"]");
-        List<String> history = node.history();
+        List<String> history = node.takePropagated();
         assertThat(history).hasSize(1);
         assertThat(history.getFirst().split(" ")).hasSizeBetween(10, MANY / 2);
         assertThat(client.send("HLEN many")).isEqualTo(":1");
         assertThat(client.send("HRANDFIELD many")).isEqualTo("\"stays\"");
         assertThat(client.send("HEXISTS many f999")).isEqualTo(":0");
-        node.turn();
+        node.runIteration();
         assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
         assertThat(client.send("HLEN many")).isEqualTo(":1");
     }
@@ -116,44 +116,44 @@ final class FieldExpiryTest {
 
         assertThat(later("HLEN many")).isEqualTo(":0");
 
-        assertThat(node.history()).containsExactly("DEL many");
+        assertThat(node.takePropagated()).containsExactly("DEL many");
     }
 
     /// When a replica applies the replication stream, it treats expired fields that are not yet deleted as live.
     @Test
-    void what_is_put_in_the_place_of_a_field_that_is_over_is_told_as_it_is() {
+    void a_write_over_an_expired_field_is_propagated_as_hset() {
         many("many");
         client.send("HSET many stays 1");
         node.clock.advanceMillis(101);
-        node.history();
+        node.takePropagated();
 
         client.send("HSETNX many f999 new");
         client.send("HINCRBY many f998 5");
         client.send("HINCRBYFLOAT many f997 1.5");
 
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .filteredOn(line -> !line.startsWith("HDEL") && !line.matches("MULTI|EXEC"))
                 .containsExactly("HSET many f999 new", "HSET many f998 5", "HSET many f997 1.5");
     }
 
     @Test
-    void a_replica_hides_fields_that_are_over_and_keeps_them() {
+    void a_replica_hides_expired_fields_and_keeps_them() {
         client.send("HPEXPIRE h 50 FIELDS 1 b");
-        node.history();
-        node.surroundings.isReplica = true;
-        node.pass(101);
+        node.takePropagated();
+        node.dependencies.isReplica = true;
+        node.advanceTime(101);
 
         assertThat(client.send("HMGET h a b")).isEqualTo("[nil, nil]");
         assertThat(client.send("HLEN h")).isEqualTo(":0");
         assertThat(client.send("EXISTS h")).isEqualTo(":0");
         assertThat(client.send("HTTL h FIELDS 1 a")).isEqualTo("[:-2]");
         assertThat(node.stored(0)).isEqualTo(1);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
     void a_replica_obeys_its_upstream_to_which_the_field_is_there() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.clock.advanceMillis(101);
 
         node.fromUpstream("HINCRBY", "h", "a", "5");
@@ -164,7 +164,7 @@ final class FieldExpiryTest {
 
     @Test
     void a_replica_does_not_judge_a_time_that_its_upstream_sets() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         node.fromUpstream("HPEXPIREAT", "h", "1", "FIELDS", "1", "b");
 
@@ -175,42 +175,42 @@ final class FieldExpiryTest {
 
     @Test
     void a_replica_that_becomes_a_master_deletes_what_it_hid() {
-        node.surroundings.isReplica = true;
-        node.pass(101);
+        node.dependencies.isReplica = true;
+        node.advanceTime(101);
 
-        node.surroundings.isReplica = false;
-        node.pass(100);
+        node.dependencies.isReplica = false;
+        node.advanceTime(100);
 
-        assertThat(node.history()).containsExactly("HDEL h a");
+        assertThat(node.takePropagated()).containsExactly("HDEL h a");
     }
 
     @Test
-    void values_are_told_by_commands_that_every_redis_knows_and_times_apart_from_them() {
+    void values_are_propagated_by_classic_commands_and_ttls_separately() {
         long now = node.clock.unixMillis();
 
         client.send("HSETEX h EX 10 FIELDS 2 a x c y");
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsExactly("MULTI", "HSET h a x c y", "HPEXPIREAT h " + (now + 10_000) + " FIELDS 2 a c", "EXEC");
         client.send("HSETEX h KEEPTTL FIELDS 2 a 1 b 2");
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsExactly("MULTI", "HSET h a 1 b 2", "HPEXPIREAT h " + (now + 10_000) + " FIELDS 1 a", "EXEC");
         client.send("HINCRBYFLOAT h a 0.5");
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsExactly("MULTI", "HSET h a 1.5", "HPEXPIREAT h " + (now + 10_000) + " FIELDS 1 a", "EXEC");
         client.send("HGETEX h PERSIST FIELDS 3 a b none");
-        assertThat(node.history()).containsExactly("HPERSIST h FIELDS 1 a");
+        assertThat(node.takePropagated()).containsExactly("HPERSIST h FIELDS 1 a");
         client.send("HGETDEL h FIELDS 2 a none");
-        assertThat(node.history()).containsExactly("HDEL h a");
+        assertThat(node.takePropagated()).containsExactly("HDEL h a");
         client.send("HGETEX h PXAT 1 FIELDS 1 b");
-        assertThat(node.history()).containsExactly("HDEL h b");
+        assertThat(node.takePropagated()).containsExactly("HDEL h b");
         client.send("HEXPIRE h 10 XX FIELDS 1 c");
         client.send("HEXPIRE h 9 GT FIELDS 1 c");
         client.send("HGETEX h FIELDS 1 c");
-        assertThat(node.history()).containsExactly("HPEXPIREAT h " + (now + 10_000) + " FIELDS 1 c");
+        assertThat(node.takePropagated()).containsExactly("HPEXPIREAT h " + (now + 10_000) + " FIELDS 1 c");
     }
 
     @Test
-    void those_who_asked_hear_what_happens_to_fields() {
+    void subscribers_receive_field_events() {
         client.send("CONFIG SET notify-keyspace-events Ehgx");
         ClientUnderTest listener = node.client();
         listener.send("PSUBSCRIBE *");
@@ -219,7 +219,7 @@ final class FieldExpiryTest {
         assertThat(listener.received()).isEqualTo("[\"pmessage\", \"*\", \"__keyevent@0__:hexpire\", \"h\"]");
         client.send("HPERSIST h FIELDS 1 b");
         assertThat(listener.received()).isEqualTo("[\"pmessage\", \"*\", \"__keyevent@0__:hpersist\", \"h\"]");
-        node.pass(101);
+        node.advanceTime(101);
         assertThat(listener.received()).isEqualTo("[\"pmessage\", \"*\", \"__keyevent@0__:hexpired\", \"h\"]");
         client.send("HEXPIREAT h 1 FIELDS 1 b");
         assertThat(listener.received())
@@ -228,7 +228,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void times_go_with_a_hash_wherever_it_goes() {
+    void field_ttls_move_with_their_hash() {
         client.send("RENAME h renamed");
         client.send("COPY renamed copy");
         client.send("MOVE renamed 1");
@@ -238,16 +238,16 @@ final class FieldExpiryTest {
         client.send("SELECT 1");
         assertThat(client.send("HPTTL renamed FIELDS 2 a b")).isEqualTo("[:100, :-1]");
         client.send("SWAPDB 0 1");
-        node.history();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
-        assertThat(node.history()).contains("HDEL renamed a", "HDEL copy a");
+        assertThat(node.takePropagated()).contains("HDEL renamed a", "HDEL copy a");
         assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
     }
 
     @Test
-    void the_keyspace_tells_of_such_hashes_only_while_there_are_some() {
+    void info_reports_subexpiry_only_while_fields_have_ttls() {
         assertThat(client.send("INFO keyspace")).contains("db0:keys=1,expires=0,avg_ttl=0,subexpiry=1");
 
         client.send("DEL h");
@@ -257,7 +257,7 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void sort_reads_no_field_that_is_over() {
+    void sort_reads_no_expired_field() {
         client.send("RPUSH l 1");
         client.send("HSET h_1 f x stays 1");
         client.send("HPEXPIRE h_1 100 FIELDS 1 f");
@@ -267,18 +267,18 @@ final class FieldExpiryTest {
     }
 
     @Test
-    void a_restored_field_that_is_over_is_deleted_after_the_restore_in_the_history() {
+    void the_hdel_of_a_restored_expired_field_is_propagated_after_the_restore() {
         client.send("DEBUG SET-ACTIVE-EXPIRE 0");
         client.send("EVAL", "redis.call('SET', 'payload', redis.call('DUMP', 'h'))", "0");
-        node.pass(0);
-        node.pass(101);
-        node.history();
+        node.advanceTime(0);
+        node.advanceTime(101);
+        node.takePropagated();
 
         client.send("EVAL", "redis.call('RESTORE', 'copy', 0, redis.call('GET', 'payload'))", "0");
-        node.turn();
+        node.runIteration();
         client.send("HINCRBY copy a 5");
 
-        assertThat(node.history().stream().map(line -> line.split(" ", 2)[0]))
+        assertThat(node.takePropagated().stream().map(line -> line.split(" ", 2)[0]))
                 .containsExactly("RESTORE", "MULTI", "HDEL", "HINCRBY", "EXEC");
     }
 }

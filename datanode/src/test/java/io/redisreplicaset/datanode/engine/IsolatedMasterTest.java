@@ -23,11 +23,11 @@ final class IsolatedMasterTest {
 
     private WiredNode newMaster(boolean isQuorum, String... configuration) {
         WiredNode node = WiredNode.closingWhenIsolated(directory, isQuorum, configuration);
-        node.order("PEERS set-1 cache-1 10.0.0.1 6379 cache-2 10.0.0.2 6379");
+        node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379 cache-2 10.0.0.2 6379");
         node.heartbeatFrom("cache-1", ONE, 0);
-        node.pass(100);
-        node.order("FENCE set-1 1 me");
-        assertThat(node.order("PROMOTE set-1 1 me 2 " + node.status("nodeId") + " " + ONE + " " + TWO))
+        node.advance(100);
+        node.coordinatorCommand("FENCE set-1 1 me");
+        assertThat(node.coordinatorCommand("PROMOTE set-1 1 me 2 " + node.status("nodeId") + " " + ONE + " " + TWO))
                 .doesNotStartWith("-");
         return node;
     }
@@ -50,12 +50,12 @@ final class IsolatedMasterTest {
         WiredNode node = newMaster(isQuorum);
         ClientUnderTest writer = node.client();
         ClientUnderTest script = node.client();
-        node.pass(2500);
+        node.advance(2500);
         long offset = node.offset();
 
         assertThat(writer.send("SET k v")).isEmpty();
         assertThat(script.send("EVAL", "return redis.call('INCR', 'n')", "0")).isEmpty();
-        node.pass(7000);
+        node.advance(7000);
         assertThat(writer.received() + script.received()).isEmpty();
         assertThat(node.offset()).isEqualTo(offset);
         majorityAnswers(node);
@@ -70,12 +70,12 @@ final class IsolatedMasterTest {
     void a_new_master_without_a_quorum_refuses_after_ten_seconds() {
         WiredNode node = newMaster(true);
         ClientUnderTest writer = node.client();
-        node.pass(2500);
+        node.advance(2500);
         writer.send("SET k v");
 
-        node.pass(7400);
+        node.advance(7400);
         assertThat(writer.received()).isEmpty();
-        node.pass(100);
+        node.advance(100);
 
         assertThat(writer.received()).startsWith("-NOREPLICAS ");
     }
@@ -86,9 +86,9 @@ final class IsolatedMasterTest {
         ClientUnderTest writer = node.client();
         writer.send("SET k v");
 
-        node.pass(9900);
+        node.advance(9900);
         assertThat(writer.received()).isEmpty();
-        node.pass(100);
+        node.advance(100);
 
         assertThat(writer.received()).startsWith("-NOQUORUM ");
     }
@@ -112,7 +112,7 @@ final class IsolatedMasterTest {
 
         for (int second = 0; second < 10; second++) {
             majorityAnswers(node);
-            node.pass(1000);
+            node.advance(1000);
         }
 
         assertThat(writer.received()).isEqualTo("-NOREPLICAS Not enough good replicas to write.");
@@ -127,7 +127,7 @@ final class IsolatedMasterTest {
         node.engine.clock.advanceMillis(60_000);
         assertThat(reader.send("GET k")).isEmpty();
         assertThat(writer.send("SET other v")).isEmpty();
-        node.settle();
+        node.runUntilIdle();
         majorityAnswers(node);
 
         assertThat(reader.received()).isEqualTo("\"old\"");
@@ -139,12 +139,12 @@ final class IsolatedMasterTest {
     void reads_stop_with_writes_and_are_refused_after_the_grace_period(boolean isQuorum) {
         WiredNode node = establishedMaster(isQuorum);
         ClientUnderTest reader = node.client();
-        node.pass(1900);
+        node.advance(1900);
         assertThat(reader.send("GET k")).isEqualTo("\"old\"");
 
-        node.pass(100);
+        node.advance(100);
         assertThat(reader.send("GET k")).isEmpty();
-        node.pass(2000);
+        node.advance(2000);
 
         assertThat(reader.received()).startsWith("-MASTERDOWN ");
         assertThat(reader.send("EVAL_RO", "return 1", "0")).startsWith("-MASTERDOWN ");
@@ -160,9 +160,9 @@ final class IsolatedMasterTest {
     void a_transaction_that_was_queued_before_the_isolation_reads_nothing() {
         WiredNode node = establishedMaster(false);
         ClientUnderTest reader = node.client();
-        reader.sendTogether("MULTI", "GET k");
+        reader.sendPipeline("MULTI", "GET k");
 
-        node.pass(UNTIL_REFUSAL_MILLIS);
+        node.advance(UNTIL_REFUSAL_MILLIS);
 
         assertThat(reader.send("EXEC")).startsWith("-EXECABORT ").contains("MASTERDOWN");
     }
@@ -172,12 +172,12 @@ final class IsolatedMasterTest {
         WiredNode node = establishedMaster(false);
         ClientUnderTest pooled = node.client();
         pooled.connection.asksForMaster = true;
-        node.pass(UNTIL_REFUSAL_MILLIS);
-        assertThat(pooled.isGone()).isFalse();
+        node.advance(UNTIL_REFUSAL_MILLIS);
+        assertThat(pooled.isDisconnected()).isFalse();
 
         assertThat(pooled.send("GET k")).startsWith("-MASTERDOWN ");
 
-        assertThat(pooled.isGone()).isTrue();
+        assertThat(pooled.isDisconnected()).isTrue();
     }
 
     @Test
@@ -189,18 +189,18 @@ final class IsolatedMasterTest {
         ClientUnderTest monitor = node.client();
         subscriber.send("SUBSCRIBE news");
         consumer.send("BLPOP jobs 0");
-        cache.sendTogether("HELLO 3", "CLIENT TRACKING ON", "GET k");
+        cache.sendPipeline("HELLO 3", "CLIENT TRACKING ON", "GET k");
         monitor.send("MONITOR");
 
-        node.pass(3000);
-        assertThat(subscriber.isGone() || consumer.isGone() || cache.isGone()).isFalse();
-        node.pass(1200);
+        node.advance(3000);
+        assertThat(subscriber.isDisconnected() || consumer.isDisconnected() || cache.isDisconnected()).isFalse();
+        node.advance(1200);
 
-        assertThat(subscriber.isGone()).isTrue();
-        assertThat(cache.isGone()).isTrue();
+        assertThat(subscriber.isDisconnected()).isTrue();
+        assertThat(cache.isDisconnected()).isTrue();
         assertThat(consumer.received()).startsWith("-MASTERDOWN ");
-        assertThat(consumer.isGone()).isTrue();
-        assertThat(monitor.isGone()).isFalse();
+        assertThat(consumer.isDisconnected()).isTrue();
+        assertThat(monitor.isDisconnected()).isFalse();
     }
 
     @Test
@@ -210,46 +210,46 @@ final class IsolatedMasterTest {
         consumer.send("BLPOP jobs 0");
         assertThat(node.client().send("SET k uncommitted")).isEmpty();
 
-        node.pass(UNTIL_REFUSAL_MILLIS);
+        node.advance(UNTIL_REFUSAL_MILLIS);
 
         assertThat(consumer.received()).startsWith("-MASTERDOWN ");
-        assertThat(consumer.isGone()).isTrue();
+        assertThat(consumer.isDisconnected()).isTrue();
     }
 
     @Test
     void the_error_of_a_blocked_client_does_not_overtake_its_own_uncommitted_write() {
         WiredNode node = establishedMaster(true);
         ClientUnderTest consumer = node.client();
-        consumer.sendTogether("SET k uncommitted", "BLPOP jobs 0");
+        consumer.sendPipeline("SET k uncommitted", "BLPOP jobs 0");
 
-        node.pass(UNTIL_REFUSAL_MILLIS);
+        node.advance(UNTIL_REFUSAL_MILLIS);
         assertThat(consumer.received()).isEmpty();
-        node.pass(1000);
+        node.advance(1000);
 
         assertThat(consumer.received()).startsWith("-NOQUORUM ");
-        assertThat(consumer.isGone()).isTrue();
+        assertThat(consumer.isDisconnected()).isTrue();
     }
 
     @Test
     void a_subscriber_that_returns_gets_no_error_and_is_disconnected_again() {
         WiredNode node = establishedMaster(true);
-        node.pass(UNTIL_REFUSAL_MILLIS);
+        node.advance(UNTIL_REFUSAL_MILLIS);
         ClientUnderTest subscriber = node.client();
 
         assertThat(subscriber.send("SUBSCRIBE news")).contains("subscribe");
-        node.pass(1100);
+        node.advance(1100);
 
-        assertThat(subscriber.isGone()).isTrue();
+        assertThat(subscriber.isDisconnected()).isTrue();
     }
 
     @Test
     void a_deposed_master_serves_no_reads_until_it_follows_another() {
         WiredNode node = establishedMaster(true);
         node.heartbeatFrom("cache-1", ONE, 2);
-        node.pass(1100);
+        node.advance(1100);
 
         assertThat(node.ask("GET k")).startsWith("-MASTERDOWN ");
-        node.order("FOLLOW set-1 2 10.0.0.1 6379");
+        node.coordinatorCommand("FOLLOW set-1 2 10.0.0.1 6379");
 
         assertThat(node.ask("GET k")).isEqualTo("\"old\"");
     }

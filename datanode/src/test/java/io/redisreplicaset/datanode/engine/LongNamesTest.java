@@ -37,7 +37,7 @@ final class LongNamesTest {
         assertThat(client.send("MSET a 1 y" + LONGEST + " 1")).isEqualTo("-ERR " + refusal);
         assertThat(client.send("RENAME " + LONGEST + " y" + LONGEST)).isEqualTo("-ERR " + refusal);
         client.send("EVAL", "redis.call('SET', 'y' .. ARGV[1], 1)", "0", LONGEST);
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).contains(refusal);
         assertThat(node.stored(0)).isEqualTo(1);
     }
@@ -53,16 +53,16 @@ final class LongNamesTest {
     @Test
     void expired_fields_with_long_names_go_one_by_one() {
         givenExpiredFields(5, LONGEST);
-        List<String> _ = node.history();
+        List<String> _ = node.takePropagated();
 
         assertThat(client.send("HLEN h1")).isEqualTo(":1");
-        assertThat(node.history().size()).isEqualTo(1);
+        assertThat(node.takePropagated().size()).isEqualTo(1);
         node.engine.control().activeExpiry(true);
         for (int i = 0; i < 5; i++) {
-            node.pass(100);
+            node.advanceTime(100);
         }
 
-        assertThat(node.history().stream().map(line -> line.split(" ", -1).length))
+        assertThat(node.takePropagated().stream().map(line -> line.split(" ", -1).length))
                 .containsExactly(3, 3, 3, 3);
     }
 

@@ -36,7 +36,7 @@ final class ManyEffectsTest {
         client.send("EXEC");
     }
 
-    private void assertLittleWasToldAndAllOfIt() {
+    private void assertPropagationIsBoundedAndComplete() {
         assertThat(node.core.writePath().stream().offset() - offsetBefore).isBetween(1L, HEAP_BYTES / 4L);
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
@@ -55,16 +55,16 @@ final class ManyEffectsTest {
 
         transaction(599, "SPOP s");
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 
     @Test
-    void a_consumer_gets_no_more_entries_than_replicas_can_be_told_of() {
+    void a_consumer_gets_no_more_entries_than_can_be_propagated() {
         givenStream();
 
         client.send("XREADGROUP GROUP g " + LONG + " COUNT 100 STREAMS x x x x x x > > > > > >");
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 
     @Test
@@ -73,26 +73,26 @@ final class ManyEffectsTest {
 
         transaction(60, "XREADGROUP GROUP g " + LONG + " COUNT 10 STREAMS x >");
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 
     @Test
-    void xclaim_ends_where_replicas_can_be_told_of_no_more() {
+    void xclaim_stops_at_the_propagation_limit() {
         givenStream();
 
         client.send("XCLAIM x g " + LONG + " 0" + " 1-0".repeat(600) + " FORCE");
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 
     @Test
-    void xautoclaim_ends_where_replicas_can_be_told_of_no_more() {
+    void xautoclaim_stops_at_the_propagation_limit() {
         givenStream();
         given(6, _ -> "XREADGROUP GROUP g first COUNT 100 STREAMS x >");
 
         client.send("XAUTOCLAIM x g " + LONG + " 0 0 COUNT 600");
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 
     @Test
@@ -116,7 +116,7 @@ final class ManyEffectsTest {
     }
 
     @Test
-    void more_sets_than_the_heap_has_room_for_are_refused() {
+    void more_sets_than_fit_in_the_heap_are_rejected() {
         given(1, _ -> "SADD s a");
         String keys = " s".repeat(5000);
 
@@ -133,6 +133,6 @@ final class ManyEffectsTest {
 
         assertThat(client.send("SCAN 0 COUNT 10000")).doesNotContain(LONG);
 
-        assertLittleWasToldAndAllOfIt();
+        assertPropagationIsBoundedAndComplete();
     }
 }

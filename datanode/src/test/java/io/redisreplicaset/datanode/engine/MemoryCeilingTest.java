@@ -48,7 +48,7 @@ final class MemoryCeilingTest {
     @Test
     void so_are_those_of_a_script() {
         client.send("EVAL", "for i = 1, 25 do redis.call('COPY', 'v1', i) end", "0");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).contains(REFUSAL);
         assertWithinThePodAndReplicated();
@@ -63,11 +63,11 @@ final class MemoryCeilingTest {
     }
 
     @Test
-    void what_a_script_has_flushed_is_freed_when_it_needs_the_room() {
+    void data_that_a_script_flushed_is_freed_when_it_needs_the_memory() {
         String script = "for i = 1, 25 do redis.call('SETRANGE', 'a', 1000000, 'x') redis.call('FLUSHDB') end return 1";
 
         client.send("EVAL", script, "0");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(":1");
         assertWithinThePodAndReplicated();
@@ -75,7 +75,7 @@ final class MemoryCeilingTest {
 
     @Test
     void a_replica_takes_all_that_its_master_has() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         for (int i = 0; i < 25; i++) {
             node.fromUpstream("COPY", "v1", "key" + i);
@@ -104,17 +104,17 @@ final class MemoryCeilingTest {
 
     @Test
     void an_append_after_a_load_takes_no_more_memory_than_it_did_on_the_master() {
-        client.sendTogether("SET master " + "x".repeat(500), "APPEND master x", "APPEND master " + "x".repeat(299));
+        client.sendPipeline("SET master " + "x".repeat(500), "APPEND master x", "APPEND master " + "x".repeat(299));
         client.send("SET loaded " + "x".repeat(800));
 
-        client.sendTogether("APPEND master " + "x".repeat(190), "APPEND loaded " + "x".repeat(190));
+        client.sendPipeline("APPEND master " + "x".repeat(190), "APPEND loaded " + "x".repeat(190));
 
         assertThat(client.send("MEMORY USAGE loaded")).isEqualTo(client.send("MEMORY USAGE master"));
     }
 
     @Test
     void a_replica_refuses_what_would_get_it_killed() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         for (int i = 0; i < 50; i++) {
             node.fromUpstream("COPY", "v1", "key" + i);
         }

@@ -12,7 +12,7 @@ final class SlowLogTest {
 
     @BeforeEach
     void every_command_takes_12_milliseconds() {
-        node.clock.nanosALook(12_000_000);
+        node.clock.nanosPerRead(12_000_000);
     }
 
     private String latest() {
@@ -44,7 +44,7 @@ final class SlowLogTest {
 
     @Test
     void keeps_everything_at_zero_and_nothing_below() {
-        node.clock.nanosALook(0);
+        node.clock.nanosPerRead(0);
         client.send("CONFIG SET slowlog-log-slower-than 0");
         client.send("PING");
         assertThat(client.send("SLOWLOG LEN")).isEqualTo(":2");
@@ -120,7 +120,7 @@ final class SlowLogTest {
 
     @Test
     void keeps_the_commands_of_a_transaction_and_not_exec() {
-        client.sendTogether("MULTI", "SET a 1", "EXEC");
+        client.sendPipeline("MULTI", "SET a 1", "EXEC");
 
         assertThat(client.send("SLOWLOG GET 2"))
                 .contains("\"SET\"", "\"MULTI\"")

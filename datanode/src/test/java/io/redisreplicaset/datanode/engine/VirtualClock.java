@@ -7,7 +7,7 @@ public final class VirtualClock implements Clock {
     private long nanos = 5_000_000_000L;
 
     /// The nanoseconds by which each read advances the monotonic clock, to simulate work between reads.
-    private long nanosALook;
+    private long nanosPerRead;
 
     @Override
     public long unixMillis() {
@@ -16,7 +16,7 @@ public final class VirtualClock implements Clock {
 
     @Override
     public long nanos() {
-        nanos += nanosALook;
+        nanos += nanosPerRead;
         return nanos;
     }
 
@@ -30,7 +30,7 @@ public final class VirtualClock implements Clock {
         unixMillis += millis;
     }
 
-    public void nanosALook(long each) {
-        nanosALook = each;
+    public void nanosPerRead(long each) {
+        nanosPerRead = each;
     }
 }

@@ -11,7 +11,7 @@ final class AccessClockTest {
     private final AccessClock clock = new AccessClock(new SplittableRandom(1));
 
     @Test
-    void tells_how_long_a_key_was_not_used() {
+    void reports_the_idle_time_of_a_key() {
         clock.now(NOW);
         int noted = clock.used(clock.ofNewKey());
         clock.now(NOW + 90_500);
@@ -32,7 +32,7 @@ final class AccessClockTest {
     /// Expected values come from the LFU table in redis.conf: with `lfu-log-factor 10`, the counter is about 18
     /// after 1,000 hits and about 142 after 100,000.
     @Test
-    void counts_uses_the_more_slowly_the_more_there_were() {
+    void the_lfu_counter_grows_logarithmically() {
         clock.configure(true, 10, 1);
         clock.now(NOW);
         int noted = clock.ofNewKey();

@@ -79,7 +79,7 @@ final class DatabaseTest {
 
         keys.run(database, bytes(names.toString()));
 
-        assertThat(memory.lastTouched()).containsExactly(plain, expiring, ofLongKey);
+        assertThat(memory.lastPrefetched()).containsExactly(plain, expiring, ofLongKey);
     }
 
     @Test
@@ -176,7 +176,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void a_new_key_that_was_there_already_has_the_new_value_and_is_told() {
+    void a_new_key_that_was_there_already_has_the_new_value_and_is_reported() {
         database.expireAt(set("a", "old"), 1000);
         StringBatchInserter strings = database.newStrings();
         add(strings, "a", "12", StoredKey.NO_EXPIRY);
@@ -266,7 +266,7 @@ final class DatabaseTest {
     }
 
     @Test
-    void appends_in_place_and_keeps_room_to_grow() {
+    void appends_in_place_and_keeps_spare_capacity() {
         StoredKey key = set("a", "x".repeat(50_000));
         database.strings().write(key, 50_000, bytes("y".repeat(5_000)), 0, 5_000);
         long valueAt = key.valueAt();

@@ -112,8 +112,8 @@ final class ExpiringHashesTest {
         for (int number = 0; number < DATABASES; number++) {
             ExpiryIndex sample = keyspace.database(number).expiringHashes();
             TreeSet<String> found = new TreeSet<>();
-            for (int place = 0; place < sample.end(); place++) {
-                StoredKey key = sample.at(place);
+            for (int position = 0; position < sample.end(); position++) {
+                StoredKey key = sample.at(position);
                 if (key != null) {
                     found.add(new String(key.bytes(), StandardCharsets.US_ASCII));
                 }

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.keyspace.RandomChanges.Kept;
+import io.redisreplicaset.datanode.keyspace.RandomChanges.KeyState;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -37,14 +37,14 @@ final class KeyspaceTest {
     }
 
     @Test
-    void finds_each_key_by_its_name_and_each_that_expires_by_its_place() {
+    void finds_each_key_by_its_name_and_each_that_expires_by_its_index_position() {
         try (Memory memory = CheckedMemory.reserve()) {
             RandomChanges changes = new RandomChanges(memory, seed);
             for (int i = 0; i < 5_000; i++) {
                 changes.next();
             }
             Database database = changes.keyspace.database(0);
-            Map<String, Kept> expiring = new HashMap<>(changes.expected.getFirst());
+            Map<String, KeyState> expiring = new HashMap<>(changes.expected.getFirst());
             expiring.forEach((name, kept) -> {
                 StoredKey key = Objects.requireNonNull(database.find(RandomChanges.ascii(name)), name);
                 assertThat(RandomChanges.kept(key))
@@ -53,8 +53,8 @@ final class KeyspaceTest {
             });
             expiring.values().removeIf(kept -> kept.expireAt() == StoredKey.NO_EXPIRY);
             assertThat(database.expiringSize()).isEqualTo(expiring.size());
-            for (int place = 0; place < database.expiring().end(); place++) {
-                StoredKey key = database.expiring().at(place);
+            for (int position = 0; position < database.expiring().end(); position++) {
+                StoredKey key = database.expiring().at(position);
                 if (key != null) {
                     assertThat(expiring.remove(RandomChanges.text(key.bytes()))).isNotNull();
                 }
@@ -64,16 +64,16 @@ final class KeyspaceTest {
     }
 
     @Test
-    void another_thread_reads_the_keys_of_an_instant_while_the_owner_goes_on() throws Exception {
+    void another_thread_reads_a_snapshot_while_the_main_thread_writes() throws Exception {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             RandomChanges changes = new RandomChanges(memory, seed);
             for (int i = 0; i < 3_000; i++) {
                 changes.next();
             }
             for (int snapshot = 0; snapshot < 50; snapshot++) {
-                List<Map<String, Kept>> instant = changes.copyOfExpected();
+                List<Map<String, KeyState>> instant = changes.copyOfExpected();
                 SnapshotView view = memory.beginSnapshot(1L << 30);
-                CompletableFuture<List<Map<String, Kept>>> read = new CompletableFuture<>();
+                CompletableFuture<List<Map<String, KeyState>>> read = new CompletableFuture<>();
                 Thread reader = Thread.ofPlatform().start(() -> {
                     try {
                         read.complete(RandomChanges.readAll(view));
@@ -115,7 +115,7 @@ final class KeyspaceTest {
     /// Value sizes vary so that writes need different spans. Once `prepare` succeeds, the write must not run out of
     /// memory.
     @Test
-    void says_that_memory_is_spent_before_it_changes_anything() {
+    void reports_out_of_memory_before_it_changes_anything() {
         try (Memory memory = CheckedMemory.reserve(24L << 20)) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 2);
             Strings strings = keyspace.database(0).strings();
@@ -184,7 +184,7 @@ final class KeyspaceTest {
     }
 
     @Test
-    void moves_keys_together_until_the_system_has_its_memory_back() {
+    void compaction_returns_memory_to_the_operating_system() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 2);
             Database database = keyspace.database(0);

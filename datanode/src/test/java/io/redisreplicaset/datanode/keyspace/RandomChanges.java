@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// Applies random operations to a keyspace and mirrors them in a reference model of plain maps.
 final class RandomChanges {
     /// The state of one key in the reference model.
-    record Kept(String value, long expireAt, Encoding encoding) {}
+    record KeyState(String value, long expireAt, Encoding encoding) {}
 
     private static final int DATABASES = 3;
     private static final int KEYS = 600;
 
     final Keyspace keyspace;
-    final List<Map<String, Kept>> expected = new ArrayList<>();
+    final List<Map<String, KeyState>> expected = new ArrayList<>();
     private final SplittableRandom random;
 
     RandomChanges(Memory memory, long seed) {
@@ -33,8 +33,8 @@ final class RandomChanges {
         }
     }
 
-    List<Map<String, Kept>> copyOfExpected() {
-        return expected.stream().<Map<String, Kept>>map(HashMap::new).toList();
+    List<Map<String, KeyState>> copyOfExpected() {
+        return expected.stream().<Map<String, KeyState>>map(HashMap::new).toList();
     }
 
     private String anyKey() {
@@ -67,7 +67,7 @@ final class RandomChanges {
         int number = random.nextInt(DATABASES);
         String name = anyKey();
         Database database = keyspace.database(number);
-        Map<String, Kept> model = expected.get(number);
+        Map<String, KeyState> model = expected.get(number);
         StoredKey key = database.find(ascii(name));
         int kind = random.nextInt(1000);
         if (kind == 0) {
@@ -96,17 +96,17 @@ final class RandomChanges {
         keyspace.endCommand();
     }
 
-    private void set(Database database, Map<String, Kept> model, String name) {
+    private void set(Database database, Map<String, KeyState> model, String name) {
         String value = anyValue();
         long expireAt = random.nextInt(4) == 0 ? StoredKey.SAME_EXPIRY : anyTime();
         database.strings().set(ascii(name), ascii(value), expireAt);
-        Kept before = model.get(name);
+        KeyState before = model.get(name);
         long kept = before == null ? StoredKey.NO_EXPIRY : before.expireAt;
-        model.put(name, new Kept(value, expireAt == StoredKey.SAME_EXPIRY ? kept : expireAt, encodingOf(value)));
+        model.put(name, new KeyState(value, expireAt == StoredKey.SAME_EXPIRY ? kept : expireAt, encodingOf(value)));
     }
 
-    private void change(Database database, Map<String, Kept> model, String name, StoredKey key) {
-        Kept kept = Objects.requireNonNull(model.get(name), name);
+    private void change(Database database, Map<String, KeyState> model, String name, StoredKey key) {
+        KeyState kept = Objects.requireNonNull(model.get(name), name);
         switch (random.nextInt(9)) {
             case 0, 1 -> {
                 database.remove(key);
@@ -115,17 +115,17 @@ final class RandomChanges {
             case 2 -> {
                 long time = random.nextLong(1L << 45);
                 database.expireAt(key, time);
-                model.put(name, new Kept(kept.value, time, kept.encoding));
+                model.put(name, new KeyState(kept.value, time, kept.encoding));
             }
             case 3 -> {
                 database.persist(key);
-                model.put(name, new Kept(kept.value, StoredKey.NO_EXPIRY, kept.encoding));
+                model.put(name, new KeyState(kept.value, StoredKey.NO_EXPIRY, kept.encoding));
             }
             case 4 -> write(database, model, name, key, kept);
             case 5 -> {
                 long number = random.nextLong();
                 if (database.strings().replaceNumber(key, number)) {
-                    model.put(name, new Kept(Long.toString(number), kept.expireAt, Encoding.INT));
+                    model.put(name, new KeyState(Long.toString(number), kept.expireAt, Encoding.INT));
                 }
             }
             case 6 -> rename(database, model, name, key);
@@ -141,7 +141,7 @@ final class RandomChanges {
         }
     }
 
-    private void write(Database database, Map<String, Kept> model, String name, StoredKey key, Kept kept) {
+    private void write(Database database, Map<String, KeyState> model, String name, StoredKey key, KeyState kept) {
         String patch = "p".repeat(random.nextInt(50));
         int at = random.nextInt(4) > 0 ? kept.value.length() : random.nextInt(kept.value.length() + 20);
         database.strings().write(key, at, ascii("xx" + patch), 2, patch.length());
@@ -150,10 +150,10 @@ final class RandomChanges {
             value.append('\0');
         }
         value.replace(at, at + patch.length(), patch);
-        model.put(name, new Kept(value.toString(), kept.expireAt, Encoding.RAW));
+        model.put(name, new KeyState(value.toString(), kept.expireAt, Encoding.RAW));
     }
 
-    private void rename(Database database, Map<String, Kept> model, String name, StoredKey key) {
+    private void rename(Database database, Map<String, KeyState> model, String name, StoredKey key) {
         String other = anyKey();
         if (!model.containsKey(other)) {
             database.rename(key, ascii(other));
@@ -161,7 +161,7 @@ final class RandomChanges {
         }
     }
 
-    private void move(Database database, Map<String, Kept> model, String name, StoredKey key) {
+    private void move(Database database, Map<String, KeyState> model, String name, StoredKey key) {
         int target = random.nextInt(DATABASES);
         if (!expected.get(target).containsKey(name)) {
             database.move(key, keyspace.database(target));
@@ -171,7 +171,7 @@ final class RandomChanges {
 
     private void adoptAnother() {
         Keyspace loaded = keyspace.blank();
-        List<Map<String, Kept>> contents = new ArrayList<>();
+        List<Map<String, KeyState>> contents = new ArrayList<>();
         for (int number = 0; number < DATABASES; number++) {
             contents.add(new HashMap<>());
             for (int i = random.nextInt(KEYS); i > 0; i--) {
@@ -189,12 +189,12 @@ final class RandomChanges {
     }
 
     /// Reads all keys through a `KeyspaceReader`, one map per database.
-    static List<Map<String, Kept>> readAll(DataReader data) {
+    static List<Map<String, KeyState>> readAll(DataReader data) {
         KeyspaceReader keyspace = new KeyspaceReader(data);
-        List<Map<String, Kept>> all = new ArrayList<>();
+        List<Map<String, KeyState>> all = new ArrayList<>();
         for (int number = 0; number < keyspace.databases(); number++) {
             DatabaseReader database = keyspace.database(number);
-            Map<String, Kept> keys = new HashMap<>();
+            Map<String, KeyState> keys = new HashMap<>();
             int expiring = 0;
             for (StoredKey key = database.next(); key != null; key = database.next()) {
                 expiring += key.hasExpiry() ? 1 : 0;
@@ -214,13 +214,13 @@ final class RandomChanges {
     }
 
     /// Converts a stored key to its model form. Large strings are read in chunks, as when they are written to a file.
-    static Kept kept(StoredKey key) {
+    static KeyState kept(StoredKey key) {
         StoredString string = key.string();
         byte[] value = new byte[string.length()];
         for (int at = 0; at < value.length; at += 10_000) {
             string.copyOut(at, value, at, Math.min(10_000, value.length - at));
         }
-        return new Kept(text(value), key.expireAtMillis(), key.encoding());
+        return new KeyState(text(value), key.expireAtMillis(), key.encoding());
     }
 
     static byte[] ascii(String text) {

@@ -29,8 +29,8 @@ final class BootTest {
 
     private static NodeUnderTest replicaAt(long offset) {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
-        replica.carryOut(replica.node.replica().markerApplied(THIRD, 100));
-        replica.carryOut(replica.node.replica().applied(offset));
+        replica.execute(replica.node.replica().markerApplied(THIRD, 100));
+        replica.execute(replica.node.replica().applied(offset));
         replica.effects.clear();
         return replica;
     }
@@ -95,7 +95,7 @@ final class BootTest {
     void an_orderly_stop_saves_first_and_vouches_then() {
         NodeUnderTest replica = replicaAt(150);
 
-        replica.carryOut(replica.node.stop(REPLID));
+        replica.execute(replica.node.stop(REPLID));
 
         assertThat(replica.kindsOfEffects())
                 .containsExactly(DropClients.class, CloseUpstream.class, SaveSnapshot.class, PersistMeta.class);
@@ -105,7 +105,7 @@ final class BootTest {
     @Test
     void a_node_that_loads_exactly_what_it_saved_is_intact() {
         NodeUnderTest replica = replicaAt(150);
-        replica.carryOut(replica.node.stop(REPLID));
+        replica.execute(replica.node.stop(REPLID));
 
         assertThat(NodeUnderTest.restarted(replica.disk, loaded(THIRD, 150))
                         .status()
@@ -127,7 +127,7 @@ final class BootTest {
     void a_replica_that_has_stopped_belongs_to_no_epoch() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
 
-        replica.carryOut(replica.node.stop(REPLID));
+        replica.execute(replica.node.stop(REPLID));
 
         assertThat(replica.status().role()).isEqualTo(Role.FENCED);
         assertThat(replica.status().epoch()).isZero();
@@ -135,10 +135,10 @@ final class BootTest {
     }
 
     @Test
-    void a_master_that_has_stopped_keeps_telling_its_epoch() {
+    void a_master_that_has_stopped_keeps_reporting_its_epoch() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(3);
 
-        master.carryOut(master.node.stop(REPLID));
+        master.execute(master.node.stop(REPLID));
 
         assertThat(master.status().epoch()).isEqualTo(3);
     }
@@ -147,7 +147,7 @@ final class BootTest {
     @Test
     void a_node_that_has_stopped_begins_nothing_new_until_its_process_ends() {
         NodeUnderTest node = NodeUnderTest.quorum().asReplicaIn(3);
-        node.carryOut(node.node.stop(REPLID));
+        node.execute(node.node.stop(REPLID));
         node.fence(4);
 
         assertThat(error(node.node.commands().promote(SET, 4, COORDINATOR, 2, THREE_VOTERS)))
@@ -160,7 +160,7 @@ final class BootTest {
     @Test
     void an_orderly_stop_vouches_once() {
         NodeUnderTest replica = replicaAt(150);
-        replica.carryOut(replica.node.stop(REPLID));
+        replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restarted(replica.disk, loaded(THIRD, 150));
 
         NodeUnderTest killedAndBackOnTheOldSnapshot = NodeUnderTest.restarted(again.disk, loaded(THIRD, 150));
@@ -172,44 +172,44 @@ final class BootTest {
     @Test
     void a_stop_right_after_the_start_vouches_again() {
         NodeUnderTest replica = replicaAt(150);
-        replica.carryOut(replica.node.stop(REPLID));
+        replica.execute(replica.node.stop(REPLID));
         NodeUnderTest again = NodeUnderTest.restartedOnSlowDisk(replica.disk, loaded(THIRD, 150));
 
-        again.carryOut(again.node.stop(REPLID));
+        again.execute(again.node.stop(REPLID));
 
-        assertThat(again.lastMetaAskedFor().cleanShutdown()).contains(new CleanShutdown(3, REPLID, 150));
+        assertThat(again.lastRequestedMeta().cleanShutdown()).contains(new CleanShutdown(3, REPLID, 150));
     }
 
     /// A node with a slow disk receives FOLLOW for upstream A, then B, then A again.
     @Test
-    void the_disk_ends_with_the_upstream_that_was_told_last() {
+    void the_disk_ends_with_the_upstream_that_was_set_last() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
         replica.diskIsSlow = true;
 
         replica.accept(replica.node.commands().follow(SET, 3, "10.0.0.8", 6379));
         replica.accept(replica.node.commands().follow(SET, 3, "10.0.0.9", 6379));
 
-        assertThat(replica.lastMetaAskedFor().upstream()).contains(new Upstream(3, "10.0.0.9", 6379));
+        assertThat(replica.lastRequestedMeta().upstream()).contains(new Upstream(3, "10.0.0.9", 6379));
     }
 
     @Test
     void a_node_that_is_not_intact_does_not_become_so_by_an_orderly_stop() {
         NodeUnderTest notIntact = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
 
-        notIntact.carryOut(notIntact.node.stop(REPLID));
+        notIntact.execute(notIntact.node.stop(REPLID));
 
         assertThat(notIntact.disk.orElseThrow().cleanShutdown()).isEmpty();
     }
 
     @Test
-    void becomes_intact_where_it_stands_as_far_as_the_master_told_after_the_start() {
+    void becomes_intact_at_the_offset_that_the_master_reported_after_the_start() {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
-        node.withTwoPeers().hearMaster(3, 160);
+        node.withTwoPeers().receiveMasterHeartbeat(3, 160);
         node.effects.clear();
 
-        node.carryOut(node.node.replica().applied(159));
+        node.execute(node.node.replica().applied(159));
         assertThat(node.status().intact()).isFalse();
-        node.carryOut(node.node.replica().applied(160));
+        node.execute(node.node.replica().applied(160));
 
         assertThat(node.status().intact()).isTrue();
         assertThat(node.effects).containsExactly(new Notify(StatusEvent.INTACT));
@@ -219,7 +219,7 @@ final class BootTest {
     void a_sync_with_a_relay_that_lags_proves_nothing() {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
 
-        node.carryOut(node.node.replica().markerApplied(THIRD, 130));
+        node.execute(node.node.replica().markerApplied(THIRD, 130));
 
         assertThat(node.status().intact()).isFalse();
     }
@@ -229,7 +229,7 @@ final class BootTest {
         NodeUnderTest replica = replicaAt(150);
         replica.fence(5);
         NodeUnderTest node = NodeUnderTest.restarted(replica.disk, loaded(THIRD, 120));
-        node.withTwoPeers().hearMaster(3, 120);
+        node.withTwoPeers().receiveMasterHeartbeat(3, 120);
 
         assertThat(node.status().intact()).isFalse();
     }
@@ -239,7 +239,7 @@ final class BootTest {
         NodeUnderTest node = NodeUnderTest.restarted(replicaAt(150).disk, loaded(THIRD, 120));
         node.accept(node.node.commands().follow(SET, 4, "10.0.0.9", 6379));
 
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 140));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 140));
 
         assertThat(node.status().intact()).isTrue();
     }
@@ -252,7 +252,7 @@ final class BootTest {
     }
 
     @Test
-    void refuses_the_folder_of_another_set() {
+    void refuses_the_directory_of_another_set() {
         Optional<NodeMeta> foreign = Optional.of(NodeMeta.ofNewDisk("other", SELF));
 
         assertThatThrownBy(() -> NodeUnderTest.restarted(foreign, LoadedHistory.nothing()))
@@ -266,13 +266,13 @@ final class BootTest {
     void asks_to_be_relieved_before_it_stops() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
-        master.carryOut(master.node.requestShutdown());
+        master.execute(master.node.requestShutdown());
 
         assertThat(master.status().shuttingDown()).isTrue();
         assertThat(master.effects).containsExactly(new Notify(StatusEvent.SHUTDOWN));
         assertThat(master.writesAreOpen()).isTrue();
 
-        master.carryOut(master.node.shutdownAborted());
+        master.execute(master.node.shutdownAborted());
         assertThat(master.status().shuttingDown()).isFalse();
     }
 }

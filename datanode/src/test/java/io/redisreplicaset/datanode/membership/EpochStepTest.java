@@ -55,8 +55,8 @@ final class EpochStepTest {
     void no_peer_ends_a_mastership_by_it() {
         NodeUnderTest master = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
 
-        master.hear("cache-1", ONE, master.now, FAR);
-        master.hearMaster(FAR, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, FAR);
+        master.receiveMasterHeartbeat(FAR, 1);
         master.accept(master.node.heartbeat(SET, FAR, master.now));
         master.accept(master.node.onReplicaHello(new ReplicaHello(SET, FAR, ONE, FAR, 1, true, "cache-1"), master.now));
 
@@ -67,9 +67,9 @@ final class EpochStepTest {
     @Test
     void a_marker_of_it_changes_nothing_and_the_stream_goes_on() {
         NodeUnderTest replica = NodeUnderTest.async().asReplicaIn(1);
-        replica.carryOut(replica.node.replica().markerApplied(new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1), 100));
+        replica.execute(replica.node.replica().markerApplied(new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1), 100));
 
-        replica.carryOut(replica.node.replica().markerApplied(new HistoryMarker(SET, FAR, THREE_VOTERS, 2, 1), 200));
+        replica.execute(replica.node.replica().markerApplied(new HistoryMarker(SET, FAR, THREE_VOTERS, 2, 1), 200));
 
         assertThat(replica.status().historyEpoch()).isEqualTo(1);
         assertThat(replica.status().offset()).isEqualTo(200);

@@ -52,7 +52,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_node_that_was_told_nothing_becomes_fenced() {
+    void a_joining_node_becomes_fenced() {
         NodeUnderTest node = NodeUnderTest.async();
 
         node.fence(1);
@@ -62,7 +62,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_fenced_master_still_says_which_epoch_it_was_master_of() {
+    void a_fenced_master_still_reports_which_epoch_it_was_master_of() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(4);
 
         master.fence(5);
@@ -71,7 +71,7 @@ final class FenceTest {
     }
 
     @Test
-    void the_status_tells_a_promise_only_once_it_is_on_disk() {
+    void the_status_reports_a_promise_only_once_it_is_on_disk() {
         NodeUnderTest node = NodeUnderTest.async();
         node.diskIsSlow = true;
 
@@ -111,11 +111,11 @@ final class FenceTest {
         assertThat(master.status().role()).isEqualTo(Role.MASTER);
         assertThat(master.status().epoch()).isEqualTo(1);
         assertThat(master.writesAreOpen()).isTrue();
-        assertThat(master.effects).contains(new Log(ClientStatusMessage.CLIENTS_GO_ON));
+        assertThat(master.effects).contains(new Log(ClientStatusMessage.CLIENTS_RESUMED));
     }
 
     @Test
-    void a_master_that_went_on_is_fenced_before_its_promise_is_told() {
+    void a_master_that_went_on_is_fenced_before_its_promise_is_reported() {
         NodeUnderTest master = fencedOnABadDisk();
         PersistMeta promise = (PersistMeta) master.effects.get(1);
         master.accept(master.node.commands().pause(SET, 0, master.now));
@@ -132,7 +132,7 @@ final class FenceTest {
     @Test
     void a_master_that_stopped_on_a_bad_disk_does_not_go_on() {
         NodeUnderTest master = fencedOnABadDisk();
-        master.carryOut(master.node.stop(new ReplicationId("a".repeat(40))));
+        master.execute(master.node.stop(new ReplicationId("a".repeat(40))));
 
         assertThat(error(master.node.commands().pause(SET, 0, master.now))).startsWith("ERR PAUSE is for a master");
     }
@@ -204,7 +204,7 @@ final class FenceTest {
         master.fence(2);
         assertThat(master.kindsOfEffects()).doesNotContain(DropClients.class, HandOffClients.class);
 
-        List<Effect> told = master.node.persisted(master.lastMetaAskedFor(), master.now);
+        List<Effect> told = master.node.persisted(master.lastRequestedMeta(), master.now);
 
         assertThat(told).contains(new HandOffClients(Mastership.READONLY));
         assertThat(master.node.readsAreParked()).as("who comes back waits").isTrue();
@@ -224,7 +224,7 @@ final class FenceTest {
     }
 
     @Test
-    void who_came_back_after_a_switchover_is_not_cut_off_a_second_time() {
+    void a_client_that_reconnected_after_a_switchover_is_not_cut_off_a_second_time() {
         NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.fence(2);
@@ -232,7 +232,7 @@ final class FenceTest {
 
         master.accept(master.node.commands().follow(SET, 2, "10.0.0.9", 6379));
 
-        assertThat(master.effects).contains(new Log(ClientStatusMessage.CLIENTS_GO_ON));
+        assertThat(master.effects).contains(new Log(ClientStatusMessage.CLIENTS_RESUMED));
         assertThat(master.kindsOfEffects()).doesNotContain(DropClients.class);
         assertThat(master.node.writeVerdict(master.now)).isEqualTo(new WriteVerdict.Refuse(Mastership.READONLY));
     }
@@ -243,7 +243,7 @@ final class FenceTest {
         master.diskIsSlow = true;
         master.fence(2);
 
-        assertThat(master.node.persisted(master.lastMetaAskedFor(), master.now))
+        assertThat(master.node.persisted(master.lastRequestedMeta(), master.now))
                 .containsExactly(new Notify(StatusEvent.ROLE));
     }
 
@@ -278,7 +278,7 @@ final class FenceTest {
         master.write();
         master.fence(2);
 
-        master.carryOut(master.node.acked(NodeUnderTest.ONE, 1, master.offset));
+        master.execute(master.node.acked(NodeUnderTest.ONE, 1, master.offset));
 
         assertThat(master.node.repliesReleasedUpToOffset()).isLessThan(master.offset);
     }
@@ -292,7 +292,7 @@ final class FenceTest {
         master.promote(2);
         assertThat(master.node.repliesReleasedUpToOffset()).isLessThan(held);
 
-        master.carryOut(master.node.acked(NodeUnderTest.ONE, 2, master.offset));
+        master.execute(master.node.acked(NodeUnderTest.ONE, 2, master.offset));
 
         assertThat(master.node.repliesReleasedUpToOffset()).isGreaterThanOrEqualTo(held);
     }
@@ -301,7 +301,7 @@ final class FenceTest {
     void a_peer_that_promised_a_higher_epoch_ends_a_mastership() {
         NodeUnderTest master = NodeUnderTest.async().withTwoPeers().asMasterOf(1);
 
-        master.hear("cache-1", NodeUnderTest.ONE, master.now, 2);
+        master.receiveHeartbeat("cache-1", NodeUnderTest.ONE, master.now, 2);
 
         assertThat(master.status().role()).isEqualTo(Role.FENCED);
         assertThat(master.effects).startsWith(new Log(ClientStatusMessage.CLIENTS_WAIT));
@@ -312,7 +312,7 @@ final class FenceTest {
     }
 
     @Test
-    void a_peers_question_that_tells_of_a_higher_promise_ends_a_mastership_too() {
+    void a_peers_heartbeat_with_a_higher_promise_ends_a_mastership_too() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         master.accept(master.node.heartbeat(SET, 2, master.now));

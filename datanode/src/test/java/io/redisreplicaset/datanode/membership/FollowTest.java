@@ -145,9 +145,9 @@ final class FollowTest {
     void acks_the_epoch_of_its_history_and_not_that_of_its_link() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         assertThat(node.node.replica().ack()).isEmpty();
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 100));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 100));
 
-        node.carryOut(node.node.replica().applied(150));
+        node.execute(node.node.replica().applied(150));
 
         assertThat(node.node.replica().ack()).contains(new ReplicaSide.Ack(SELF, 2, 150));
     }
@@ -157,7 +157,7 @@ final class FollowTest {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         node.diskIsSlow = true;
 
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 100));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 4, THREE_VOTERS, 2, 1), 100));
 
         assertThat(node.node.replica().ack()).isEmpty();
         node.finishWriting(((PersistMeta) node.effects.getFirst()).meta());
@@ -167,13 +167,13 @@ final class FollowTest {
     @Test
     void acks_nothing_new_while_the_disk_still_vouches_for_what_it_held_when_it_stopped() {
         NodeUnderTest before = NodeUnderTest.async().asReplicaIn(3);
-        before.carryOut(before.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
+        before.execute(before.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
         ReplicationId history = new ReplicationId("d".repeat(40));
-        before.carryOut(before.node.stop(history));
+        before.execute(before.node.stop(history));
         LoadedHistory loaded = new LoadedHistory(before.node.marker(), Optional.of(history), 100, false);
 
         NodeUnderTest node = NodeUnderTest.restartedOnSlowDisk(before.disk, loaded);
-        node.carryOut(node.node.replica().applied(150));
+        node.execute(node.node.replica().applied(150));
 
         assertThat(node.node.replica().ack()).isEmpty();
         node.finishWriting(((PersistMeta) node.effects.getFirst()).meta());
@@ -183,7 +183,7 @@ final class FollowTest {
     @Test
     void refuses_a_marker_that_takes_history_back_and_one_of_another_set() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
 
         assertThatThrownBy(() -> node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 200))
                 .hasMessage("marker at offset 200: expected an epoch of at least 3, got 2");
@@ -196,7 +196,7 @@ final class FollowTest {
     void keeps_its_data_where_a_snapshot_holds_less() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
         HistoryMarker third = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
-        node.carryOut(node.node.replica().markerApplied(third, 100));
+        node.execute(node.node.replica().markerApplied(third, 100));
 
         assertThat(node.node.replica().mayReplaceDataBy(Optional.of(third), 99)).isFalse();
         assertThat(node.node.replica().mayReplaceDataBy(Optional.of(third), 100))
@@ -207,7 +207,7 @@ final class FollowTest {
     @Test
     void introduces_itself_with_what_it_holds() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(4);
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
 
         ReplicaHello hello = node.node.replica().hello(true);
 

@@ -19,12 +19,12 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_node_that_was_told_nothing_knows_nobody() {
+    void a_joining_node_has_no_route() {
         assertThat(route(NodeUnderTest.async())).isEqualTo(new MasterRoute.Nowhere());
     }
 
     @Test
-    void a_demoted_master_leads_to_whom_it_follows() {
+    void a_demoted_master_routes_to_its_upstream() {
         NodeUnderTest node = NodeUnderTest.async().asMasterOf(3);
 
         node.accept(node.node.commands().follow(SET, 4, "10.0.0.9", 6379));
@@ -33,18 +33,18 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_node_in_a_chain_leads_to_the_master_that_it_hears_of_and_not_to_its_upstream() {
+    void a_node_in_a_chain_routes_to_the_master_and_not_to_its_upstream() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers().asReplicaIn(4);
 
-        node.hearMaster(4, 0);
+        node.receiveMasterHeartbeat(4, 0);
 
         assertThat(route(node)).isEqualTo(new MasterRoute.There(4, "10.0.0.1", 6379));
     }
 
     @Test
-    void what_it_was_told_counts_more_than_an_older_heartbeat() {
+    void follow_overrides_an_older_heartbeat() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers().asReplicaIn(3);
-        node.hearMaster(3, 0);
+        node.receiveMasterHeartbeat(3, 0);
 
         node.accept(node.node.commands().follow(SET, 4, "10.0.0.2", 6379));
 
@@ -54,7 +54,7 @@ final class MasterRouteTest {
     @Test
     void a_promise_ends_every_mastership_before_it() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers().asReplicaIn(3);
-        node.hearMaster(3, 0);
+        node.receiveMasterHeartbeat(3, 0);
 
         node.fence(4);
 
@@ -63,12 +63,12 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_master_that_is_gone_is_nobody() {
+    void there_is_no_route_to_a_disconnected_master() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers();
-        node.hearMaster(3, 0);
+        node.receiveMasterHeartbeat(3, 0);
         assertThat(route(node)).isEqualTo(new MasterRoute.There(3, "10.0.0.1", 6379));
 
-        node.carryOut(node.node.peerDisconnected("cache-1"));
+        node.execute(node.node.peerDisconnected("cache-1"));
 
         assertThat(route(node)).isEqualTo(new MasterRoute.Nowhere());
     }
@@ -83,9 +83,9 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_master_that_no_majority_hears_begins_nothing_with_a_client() {
+    void an_isolated_master_does_not_route_clients_to_itself() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(3);
-        node.hear("cache-1", NodeUnderTest.ONE, node.now, 3);
+        node.receiveHeartbeat("cache-1", NodeUnderTest.ONE, node.now, 3);
         assertThat(route(node)).isEqualTo(new MasterRoute.Here());
 
         node.pass(3 * SECOND);
@@ -108,7 +108,7 @@ final class MasterRouteTest {
     }
 
     @Test
-    void a_master_that_has_not_heard_of_its_successor_takes_none_of_his_clients() {
+    void a_stale_master_rejects_clients_proxied_for_a_later_epoch() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
 
         assertThat(error(master.node.acceptProxiedClient(SET, 4, master.now))).startsWith("NOTMASTER");

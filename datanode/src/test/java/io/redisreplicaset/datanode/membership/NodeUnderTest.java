@@ -39,7 +39,7 @@ final class NodeUnderTest {
         NodeMembership.Boot boot = NodeMembership.boot(config, disk, SELF, loaded);
         node = boot.membership();
         offset = loaded.offset();
-        carryOut(boot.effects());
+        execute(boot.effects());
     }
 
     static MembershipConfig config(boolean holdsReplies, boolean closesWhenIsolated) {
@@ -100,7 +100,7 @@ final class NodeUnderTest {
 
     void accept(Outcome outcome) {
         assertThat(outcome).isInstanceOf(Accepted.class);
-        carryOut(((Accepted) outcome).effects());
+        execute(((Accepted) outcome).effects());
     }
 
     static String error(Outcome outcome) {
@@ -108,7 +108,7 @@ final class NodeUnderTest {
         return ((Refused) outcome).error();
     }
 
-    void carryOut(List<Effect> asked) {
+    void execute(List<Effect> asked) {
         for (Effect effect : asked) {
             effects.add(effect);
             switch (effect) {
@@ -119,7 +119,7 @@ final class NodeUnderTest {
                 }
                 case Effect.AppendMarker _ -> {
                     offset += MARKER_LENGTH;
-                    carryOut(node.markerAppended(offset, now));
+                    execute(node.markerAppended(offset, now));
                 }
                 case Effect.DropClients _,
                         Effect.HandOffClients _,
@@ -139,7 +139,7 @@ final class NodeUnderTest {
     }
 
     /// Returns the metadata that the disk will hold once all pending writes complete.
-    NodeMeta lastMetaAskedFor() {
+    NodeMeta lastRequestedMeta() {
         return effects.stream()
                 .filter(Effect.PersistMeta.class::isInstance)
                 .map(effect -> ((Effect.PersistMeta) effect).meta())
@@ -149,7 +149,7 @@ final class NodeUnderTest {
 
     void pass(long nanos) {
         now += nanos;
-        carryOut(node.tick(now));
+        execute(node.tick(now));
     }
 
     /// Peers cache-1 and cache-2 with the node ids [#ONE] and [#TWO].
@@ -163,13 +163,13 @@ final class NodeUnderTest {
         return this;
     }
 
-    void hear(String peer, String nodeId, long askedAt, long promisedEpoch) {
-        carryOut(node.heartbeatAnswered(
+    void receiveHeartbeat(String peer, String nodeId, long askedAt, long promisedEpoch) {
+        execute(node.heartbeatAnswered(
                 peer, askedAt, new HeartbeatAnswer(nodeId, peer, promisedEpoch, "replica", 1, offset), now));
     }
 
-    void hearMaster(long epoch, long masterOffset) {
-        carryOut(node.heartbeatAnswered(
+    void receiveMasterHeartbeat(long epoch, long masterOffset) {
+        execute(node.heartbeatAnswered(
                 "cache-1", now, new HeartbeatAnswer(ONE, "cache-1", epoch, "master", epoch, masterOffset), now));
     }
 

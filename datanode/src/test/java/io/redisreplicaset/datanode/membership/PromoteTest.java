@@ -45,7 +45,7 @@ final class PromoteTest {
         assertThat(outcome).isInstanceOf(Outcome.Accepted.class);
         assertThat(node.writesAreOpen()).isFalse();
         assertThat(node.node.writeVerdict(node.now)).isEqualTo(new WriteVerdict.Park());
-        node.carryOut(node.node.markerAppended(100, node.now));
+        node.execute(node.node.markerAppended(100, node.now));
         assertThat(node.writesAreOpen()).isTrue();
     }
 
@@ -63,7 +63,7 @@ final class PromoteTest {
     @Test
     void keeps_the_root_of_the_data_that_it_holds() {
         NodeUnderTest node = NodeUnderTest.async().asReplicaIn(3);
-        node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
+        node.execute(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
         node.offset = 100;
         node.fence(4);
 
@@ -158,25 +158,25 @@ final class PromoteTest {
     }
 
     @Test
-    void tells_when_the_marker_is_committed() {
+    void notifies_when_the_marker_is_committed() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
         assertThat(master.status().committedEpoch()).isZero();
 
-        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        master.execute(master.node.acked(ONE, 1, master.offset));
 
         assertThat(master.effects).containsExactly(new Notify(StatusEvent.COMMITTED));
         assertThat(master.status().committedEpoch()).isEqualTo(1);
         assertThat(master.status().committedOffset()).isEqualTo(master.offset);
         master.effects.clear();
         master.write();
-        master.carryOut(master.node.acked(TWO, 1, master.offset));
+        master.execute(master.node.acked(TWO, 1, master.offset));
         assertThat(master.effects).isEmpty();
     }
 
     @Test
     void a_re_promoted_master_still_knows_the_epoch_that_was_committed_before() {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
-        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        master.execute(master.node.acked(ONE, 1, master.offset));
         master.fence(2);
 
         master.promote(2);

@@ -18,7 +18,7 @@ final class QuorumFsyncTest {
     private final NodeUnderTest it = NodeUnderTest.quorumFsync(Optional.empty(), LoadedHistory.nothing());
 
     private void followTo(long offset) {
-        it.asReplicaIn(3).carryOut(it.node.replica().markerApplied(THIRD, offset));
+        it.asReplicaIn(3).execute(it.node.replica().markerApplied(THIRD, offset));
     }
 
     private NodeUnderTest restartedAt(long offset, boolean isVouchedFor) {
@@ -29,11 +29,11 @@ final class QuorumFsyncTest {
     @Test
     void a_master_commits_nothing_that_its_own_disk_lacks() {
         it.asMasterOf(3).write();
-        it.carryOut(it.node.acked(ONE, 3, 110));
-        it.carryOut(it.node.stored(2, 500));
+        it.execute(it.node.acked(ONE, 3, 110));
+        it.execute(it.node.stored(2, 500));
         assertThat(it.node.repliesReleasedUpToOffset()).isZero();
 
-        it.carryOut(it.node.stored(3, 100));
+        it.execute(it.node.stored(3, 100));
 
         assertThat(it.node.repliesReleasedUpToOffset()).isEqualTo(100);
         assertThat(it.status().committedEpoch()).isEqualTo(3);
@@ -42,21 +42,21 @@ final class QuorumFsyncTest {
     @Test
     void a_replica_acks_what_its_disk_has_of_the_history_that_it_holds() {
         followTo(150);
-        it.carryOut(it.node.stored(2, 140));
+        it.execute(it.node.stored(2, 140));
         assertThat(it.node.replica().ack()).isEmpty();
 
-        it.carryOut(it.node.stored(3, 120));
+        it.execute(it.node.stored(3, 120));
 
         assertThat(it.node.replica().ack()).contains(new ReplicaSide.Ack(SELF, 3, 120));
         assertThat(it.node.awaitsDisk()).isTrue();
     }
 
     @Test
-    void the_file_of_a_history_that_was_given_up_does_not_count_for_the_copy() {
+    void the_aof_of_discarded_data_does_not_count_after_a_full_sync() {
         followTo(150);
-        it.carryOut(it.node.stored(3, 150));
+        it.execute(it.node.stored(3, 150));
 
-        it.carryOut(it.node.replica().historyDiscarded(it.now));
+        it.execute(it.node.replica().historyDiscarded(it.now));
         followTo(120);
 
         assertThat(it.node.replica().ack()).isEmpty();
@@ -82,7 +82,7 @@ final class QuorumFsyncTest {
     @Test
     void a_log_that_ends_before_an_orderly_stop_is_not_believed() {
         followTo(150);
-        it.carryOut(it.node.stop(REPLID));
+        it.execute(it.node.stop(REPLID));
 
         assertThat(restartedAt(140, true).status().intact()).isFalse();
     }

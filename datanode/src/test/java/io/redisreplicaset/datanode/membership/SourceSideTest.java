@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class SourceSideTest {
-    private static final SourcePosition COPY = new SourcePosition(new ReplicationId("a".repeat(40)), 5_000);
+    private static final SourcePosition SYNC_POSITION = new SourcePosition(new ReplicationId("a".repeat(40)), 5_000);
 
     private final NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
     private final SourceSide side = master.node.source();
@@ -30,19 +30,19 @@ final class SourceSideTest {
     }
 
     @Test
-    void a_late_order_to_begin_changes_neither_a_set_that_follows_nor_one_that_was_cut_over() {
-        master.carryOut(side.reached(COPY));
+    void a_late_begin_command_changes_neither_a_set_that_follows_nor_one_that_was_cut_over() {
+        master.execute(side.reached(SYNC_POSITION));
         master.accept(side.begin(true, false));
         assertThat(side.stage()).contains(SourceStage.FOLLOWING);
 
-        master.carryOut(side.cutOver());
+        master.execute(side.cutOver());
         assertThat(error(side.begin(false, false))).startsWith("HOLDSDATA");
         assertThat(master.writesAreOpen()).isTrue();
     }
 
     @Test
     void a_master_that_follows_refuses_writes_and_is_still_where_clients_belong() {
-        master.carryOut(side.reached(COPY));
+        master.execute(side.reached(SYNC_POSITION));
 
         assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
         assertThat(master.node.masterRoute(master.now)).isEqualTo(new MasterRoute.Here());
@@ -51,51 +51,51 @@ final class SourceSideTest {
     }
 
     @Test
-    void the_next_master_is_read_only_too_and_knows_its_place_in_the_source() {
+    void the_next_master_is_read_only_too_and_knows_its_offset_in_the_source() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(1);
-        var mark = new SourceMark(SourceStage.FOLLOWING, Optional.of(COPY), 300);
+        var mark = new SourceMark(SourceStage.FOLLOWING, Optional.of(SYNC_POSITION), 300);
         String text = new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1, Optional.of(mark)).render();
         RespWriter wire = new RespWriter();
         wire.request(Ascii.bytes("PUBLISH"), Ascii.bytes(HistoryMarker.CHANNEL), Ascii.bytes(text));
-        replica.carryOut(replica.node.replica().markerApplied(HistoryMarker.parse(text), 300 + wire.length()));
+        replica.execute(replica.node.replica().markerApplied(HistoryMarker.parse(text), 300 + wire.length()));
         replica.offset = 300L + wire.length() + 77;
-        replica.carryOut(replica.node.replica().applied(replica.offset));
+        replica.execute(replica.node.replica().applied(replica.offset));
 
         replica.asMasterOf(2);
 
         assertThat(replica.writesAreOpen()).isFalse();
         assertThat(replica.node.marker().flatMap(HistoryMarker::source).flatMap(SourceMark::position))
-                .contains(new SourcePosition(COPY.id(), 5_077));
+                .contains(new SourcePosition(SYNC_POSITION.id(), 5_077));
     }
 
     @Test
-    void a_yield_is_settled_when_a_quorum_has_it_and_holds_up_no_reply_before_it() {
+    void a_yield_is_committed_when_a_quorum_has_it_and_holds_up_no_reply_before_it() {
         master.write();
         long written = master.offset;
         assertThat(error(side.yieldWrites(false))).contains("No other set follows");
         master.accept(side.yieldWrites(true));
         assertThat(side.yieldWrites(false)).isEqualTo(new Outcome.Accepted(List.of()));
 
-        master.carryOut(master.node.acked(ONE, 1, written));
+        master.execute(master.node.acked(ONE, 1, written));
         assertThat(master.node.repliesReleasedUpToOffset()).isEqualTo(written);
         assertThat(side.isStageCommitted()).isFalse();
 
-        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        master.execute(master.node.acked(ONE, 1, master.offset));
         assertThat(side.isStageCommitted()).isTrue();
     }
 
     @Test
-    void no_copy_is_begun_before_the_replicas_have_attached() {
+    void no_full_sync_is_begun_before_the_replicas_have_attached() {
         master.accept(side.begin(false, false));
         assertThat(side.mayLink()).isFalse();
 
-        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        master.execute(master.node.acked(ONE, 1, master.offset));
         assertThat(side.mayLink()).isTrue();
     }
 
     @Test
-    void a_fenced_master_takes_no_order_and_has_no_link() {
-        master.carryOut(side.reached(COPY));
+    void a_fenced_master_takes_no_command_and_has_no_link() {
+        master.execute(side.reached(SYNC_POSITION));
         master.fence(2);
 
         assertThat(side.refusal(SET, 1)).isPresent();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class WriteGateTest {
     @Test
-    void a_master_of_three_that_never_heard_a_majority_is_closed() {
+    void a_master_of_three_that_never_reached_a_majority_is_closed() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
@@ -33,7 +33,7 @@ final class WriteGateTest {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
-        master.hear("cache-2", TWO, master.now, 1);
+        master.receiveHeartbeat("cache-2", TWO, master.now, 1);
 
         assertThat(master.writesAreOpen()).isTrue();
         assertThat(master.node.writesOpenUntilNanos()).isEqualTo(master.now + 2 * SECOND);
@@ -51,9 +51,9 @@ final class WriteGateTest {
     }
 
     @Test
-    void what_was_heard_before_the_promotion_counts() {
+    void a_heartbeat_from_before_the_promotion_counts() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated().withTwoPeers();
-        node.hear("cache-1", ONE, node.now - SECOND, 0);
+        node.receiveHeartbeat("cache-1", ONE, node.now - SECOND, 0);
 
         node.asMasterOf(1);
 
@@ -62,10 +62,10 @@ final class WriteGateTest {
     }
 
     @Test
-    void closes_when_the_majority_is_silent_and_says_so() {
+    void closes_when_the_majority_is_silent_and_notifies() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
         master.effects.clear();
         assertThat(master.node.nextDeadlineNanos()).isEqualTo(master.now + 2 * SECOND);
 
@@ -80,10 +80,10 @@ final class WriteGateTest {
     void opens_again_when_the_majority_is_back_in_the_same_epoch() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
         master.pass(5 * SECOND);
 
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
 
         assertThat(master.writesAreOpen()).isTrue();
     }
@@ -92,23 +92,23 @@ final class WriteGateTest {
     void a_process_that_was_stopped_wakes_up_closed_whatever_waits_in_its_sockets() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
         long askedBeforeTheStop = master.now + SECOND / 4;
 
         master.now += 4 * SECOND;
         assertThat(master.writesAreOpen()).isFalse();
-        master.hear("cache-1", ONE, askedBeforeTheStop, 1);
+        master.receiveHeartbeat("cache-1", ONE, askedBeforeTheStop, 1);
 
         assertThat(master.writesAreOpen()).isFalse();
     }
 
     @Test
-    void an_answer_to_an_older_question_does_not_take_a_newer_one_back() {
+    void an_answer_to_an_older_heartbeat_does_not_take_a_newer_one_back() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
 
-        master.hear("cache-1", ONE, master.now - SECOND, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now - SECOND, 1);
 
         assertThat(master.node.writesOpenUntilNanos()).isEqualTo(master.now + 2 * SECOND);
     }
@@ -121,20 +121,20 @@ final class WriteGateTest {
         master.fence(1);
         master.accept(master.node.commands().promote(SET, 1, COORDINATOR, 3, fiveVoters));
 
-        master.hear("cache-1", ONE, master.now, 1);
-        master.hear("cache-2", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-2", ONE, master.now, 1);
         assertThat(master.writesAreOpen()).isFalse();
 
-        master.hear("cache-2", TWO, master.now, 1);
+        master.receiveHeartbeat("cache-2", TWO, master.now, 1);
         assertThat(master.writesAreOpen()).isTrue();
     }
 
     /// Otherwise a dead master would still look alive to the peers that vote on its failure.
     @Test
-    void who_answers_by_another_name_is_not_the_peer_that_was_asked() {
+    void a_heartbeat_reply_with_another_peers_name_is_ignored() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated().withTwoPeers();
 
-        node.carryOut(node.node.heartbeatAnswered(
+        node.execute(node.node.heartbeatAnswered(
                 "cache-2", node.now, new HeartbeatAnswer(ONE, "cache-1", 0, "replica", 1, 0), node.now));
 
         assertThat(node.status().peers().get(1).heardMillis()).isEqualTo(-1);
@@ -147,7 +147,7 @@ final class WriteGateTest {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
 
-        master.hear("cache-1", NodeUnderTest.THREE, master.now, 1);
+        master.receiveHeartbeat("cache-1", NodeUnderTest.THREE, master.now, 1);
 
         assertThat(master.writesAreOpen()).isFalse();
     }
@@ -156,7 +156,7 @@ final class WriteGateTest {
     void a_peer_that_left_the_list_does_not_count() {
         NodeUnderTest master =
                 NodeUnderTest.closingWhenIsolated().withTwoPeers().asMasterOf(1);
-        master.hear("cache-1", ONE, master.now, 1);
+        master.receiveHeartbeat("cache-1", ONE, master.now, 1);
 
         master.accept(master.node.commands().peers(SET, List.of(new PeerAddress("cache-2", "10.0.0.2", 6379))));
 
@@ -198,7 +198,7 @@ final class WriteGateTest {
         master.effects.clear();
         master.pass(SECOND / 2);
         assertThat(master.effects)
-                .containsExactly(new Log(ClientStatusMessage.CLIENTS_GO_ON), new Notify(StatusEvent.WRITES));
+                .containsExactly(new Log(ClientStatusMessage.CLIENTS_RESUMED), new Notify(StatusEvent.WRITES));
         assertThat(master.writesAreOpen()).isTrue();
     }
 
@@ -210,7 +210,7 @@ final class WriteGateTest {
 
         master.accept(master.node.commands().pause(SET, 0, master.now));
         assertThat(master.effects)
-                .containsExactly(new Log(ClientStatusMessage.CLIENTS_GO_ON), new Notify(StatusEvent.WRITES));
+                .containsExactly(new Log(ClientStatusMessage.CLIENTS_RESUMED), new Notify(StatusEvent.WRITES));
 
         master.effects.clear();
         master.accept(master.node.commands().pause(SET, 0, master.now));
@@ -254,15 +254,15 @@ final class WriteGateTest {
     }
 
     @Test
-    void the_status_tells_what_was_heard_of_each_peer() {
+    void the_status_reports_the_last_heartbeat_of_each_peer() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers();
-        node.hear("cache-1", ONE, node.now, 7);
+        node.receiveHeartbeat("cache-1", ONE, node.now, 7);
         node.pass(SECOND);
         node.effects.clear();
 
-        node.carryOut(node.node.peerDisconnected("cache-1"));
-        node.carryOut(node.node.peerDisconnected("cache-1"));
-        node.carryOut(node.node.peerDisconnected("nobody"));
+        node.execute(node.node.peerDisconnected("cache-1"));
+        node.execute(node.node.peerDisconnected("cache-1"));
+        node.execute(node.node.peerDisconnected("nobody"));
 
         assertThat(node.effects).containsExactly(new Notify(StatusEvent.PEER));
         assertThat(node.status().peers())
@@ -272,11 +272,11 @@ final class WriteGateTest {
     }
 
     @Test
-    void says_when_a_peer_becomes_suspect() {
+    void reports_when_a_peer_becomes_suspect() {
         NodeUnderTest node = NodeUnderTest.async().withTwoPeers();
         assertThat(node.node.nextSuspicionNanos(node.now)).isEqualTo(Long.MAX_VALUE);
 
-        node.hear("cache-1", ONE, node.now, 0);
+        node.receiveHeartbeat("cache-1", ONE, node.now, 0);
 
         assertThat(node.node.nextSuspicionNanos(node.now)).isEqualTo(node.now + 2 * SECOND);
         assertThat(node.node.nextSuspicionNanos(node.now + 2 * SECOND)).isEqualTo(Long.MAX_VALUE);

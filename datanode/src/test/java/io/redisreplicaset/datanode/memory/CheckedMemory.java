@@ -12,9 +12,9 @@ public final class CheckedMemory extends Memory {
     private static final byte GARBAGE = (byte) 0xDB;
 
     /// Releases the address space on garbage collection, because tests create whole nodes and never close them.
-    private static final Cleaner FORGOTTEN = Cleaner.create();
+    private static final Cleaner CLEANER = Cleaner.create();
 
-    private final Thread owner = Thread.currentThread();
+    private final Thread mainThread = Thread.currentThread();
     private Cleaner.Cleanable closing = () -> {};
 
     /// Start and end addresses of the ranges that the current command has announced for writing.
@@ -24,7 +24,7 @@ public final class CheckedMemory extends Memory {
 
     private boolean compacts;
 
-    private int[] lastTouched = {};
+    private int[] lastPrefetched = {};
 
     private CheckedMemory(AddressSpace addresses) {
         super(addresses);
@@ -37,7 +37,7 @@ public final class CheckedMemory extends Memory {
     public static CheckedMemory reserve(long capacity) {
         AddressSpace addresses = new AddressSpace(capacity, Reservation::of);
         CheckedMemory memory = new CheckedMemory(addresses);
-        memory.closing = FORGOTTEN.register(memory, addresses::close);
+        memory.closing = CLEANER.register(memory, addresses::close);
         return memory;
     }
 
@@ -54,14 +54,14 @@ public final class CheckedMemory extends Memory {
         announced[count++] = at + length;
     }
 
-    private void checkOwner() {
-        if (!owner.equals(Thread.currentThread())) {
+    private void checkMainThread() {
+        if (!mainThread.equals(Thread.currentThread())) {
             throw new AssertionError("thread " + Thread.currentThread().getName() + " does not own the data");
         }
     }
 
     private void checkInUse(long at, long length) {
-        checkOwner();
+        checkMainThread();
         boolean isRoots = at >= ROOTS && at + length <= ROOTS + ROOTS_LENGTH;
         if (length > 0 && !isRoots && !allocator().isInUse(at, length)) {
             throw new AssertionError(length + " bytes at " + at + " are not in a piece in use");
@@ -90,7 +90,7 @@ public final class CheckedMemory extends Memory {
 
     @Override
     public int allocate(long bytes) {
-        checkOwner();
+        checkMainThread();
         int reference = super.allocate(bytes);
         announce(at(reference), sizeOf(reference));
         return reference;
@@ -98,7 +98,7 @@ public final class CheckedMemory extends Memory {
 
     @Override
     void deallocate(int reference) {
-        checkOwner();
+        checkMainThread();
         long at = at(reference);
         long size = sizeOf(reference);
         if (isFreeToWrite(at, size)) { // otherwise the running snapshot needs it
@@ -119,7 +119,7 @@ public final class CheckedMemory extends Memory {
 
     @Override
     public void endCommand() {
-        checkOwner();
+        checkMainThread();
         count = 0;
         super.endCommand();
     }
@@ -184,12 +184,12 @@ public final class CheckedMemory extends Memory {
             }
         }
         super.prefetch(references, from, to);
-        lastTouched = Arrays.copyOfRange(references, from, to);
+        lastPrefetched = Arrays.copyOfRange(references, from, to);
     }
 
     /// Returns the references passed to the last `prefetch` call.
-    public int[] lastTouched() {
-        return lastTouched;
+    public int[] lastPrefetched() {
+        return lastPrefetched;
     }
 
     @Override

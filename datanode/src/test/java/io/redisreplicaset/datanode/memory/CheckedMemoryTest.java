@@ -28,7 +28,7 @@ final class CheckedMemoryTest {
     }
 
     @Test
-    void refuses_what_lies_outside_of_pieces() {
+    void refuses_access_outside_of_allocations() {
         int piece = memory.allocate(100);
         long at = memory.at(piece);
         assertThatThrownBy(() -> memory.getLong(at + memory.sizeOf(piece) - 7)).hasMessageContaining("not in a piece");
@@ -38,7 +38,7 @@ final class CheckedMemoryTest {
     }
 
     @Test
-    void fills_freed_pieces_with_garbage() {
+    void fills_freed_allocations_with_garbage() {
         int piece = memory.allocate(100);
         memory.fill(memory.at(piece), 100, (byte) 1);
         memory.free(piece);
@@ -47,7 +47,7 @@ final class CheckedMemoryTest {
     }
 
     @Test
-    void lets_only_the_owner_in() {
+    void rejects_calls_from_other_threads() {
         assertThat(CompletableFuture.supplyAsync(() -> memory.allocate(10)))
                 .failsWithin(java.time.Duration.ofSeconds(10))
                 .withThrowableThat()

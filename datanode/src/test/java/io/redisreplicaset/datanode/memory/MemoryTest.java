@@ -32,22 +32,22 @@ final class MemoryTest {
         memory = new Memory(addresses);
     }
 
-    private void tidy() {
+    private void purgeAll() {
         while (memory.needsPurge()) {
             memory.purge();
         }
     }
 
     /// An allocation filled with the low byte of `number`.
-    private record Piece(int reference, long size, int number) {}
+    private record Allocation(int reference, long size, int number) {}
 
-    private Piece allocate(long size, int number) {
+    private Allocation allocate(long size, int number) {
         int reference = memory.allocate(size);
         memory.fill(memory.at(reference), size, (byte) number);
-        return new Piece(reference, size, number);
+        return new Allocation(reference, size, number);
     }
 
-    private void checkAndFree(Piece piece) {
+    private void checkAndFree(Allocation piece) {
         byte[] bytes = new byte[(int) piece.size];
         memory.copyOut(memory.at(piece.reference), bytes, 0, bytes.length);
         for (byte b : bytes) {
@@ -68,16 +68,16 @@ final class MemoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {32L << 30, 64L << 30})
-    void pieces_of_all_sizes_keep_what_they_hold(long capacity) {
+    void allocations_of_all_sizes_keep_what_they_hold(long capacity) {
         reserve(Memory.addresses(capacity));
-        List<Piece> pieces = new ArrayList<>();
+        List<Allocation> pieces = new ArrayList<>();
         for (int i = 0; i < 60_000; i++) {
             boolean grows = i / 10_000 % 2 == 0;
             if (pieces.isEmpty() || random.nextInt(100) < (grows ? 80 : 20)) {
                 pieces.add(allocate(randomSize(), i));
             } else {
                 int chosen = random.nextInt(pieces.size());
-                Piece last = pieces.removeLast();
+                Allocation last = pieces.removeLast();
                 checkAndFree(chosen == pieces.size() ? last : pieces.set(chosen, last));
             }
             memory.endCommand();
@@ -88,13 +88,13 @@ final class MemoryTest {
         assertThat(memory.usedBytes()).as("seed %s", seed).isEqualTo(used);
 
         pieces.forEach(this::checkAndFree);
-        tidy();
+        purgeAll();
         assertThat(memory.usedBytes()).as("seed %s", seed).isZero();
         assertThat(memory.residentBytes()).as("seed %s", seed).isLessThan(200L * SPAN);
     }
 
     @Test
-    void a_piece_is_little_larger_than_was_asked_for() {
+    void an_allocation_is_little_larger_than_was_asked_for() {
         for (int size = 16; size < 2_000_000; size += 1 + size / 100) {
             // Size classes from 8 to 32 KiB are coarser, because only a few allocations fit in a span.
             double max = size <= 8192 ? size * 1.125 + 8 : size <= 32768 ? size * 1.5 : size + 4096;
@@ -103,7 +103,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_piece_of_a_power_of_two_lies_in_whole_lines_of_the_cache() {
+    void a_power_of_two_allocation_is_aligned_to_a_cache_line() {
         for (int round = 0; round < 100; round++) {
             for (int size = 64; size <= 1 << 20; size *= 2) {
                 assertThat(memory.at(memory.allocate(size)) % 64)
@@ -115,7 +115,7 @@ final class MemoryTest {
     }
 
     @Test
-    void refuses_to_free_what_is_no_piece_in_use() {
+    void refuses_to_free_what_is_not_allocated() {
         int small = memory.allocate(100);
         int large = memory.allocate(200_000);
         memory.free(small);
@@ -147,7 +147,7 @@ final class MemoryTest {
     }
 
     @Test
-    void says_when_all_is_taken_and_goes_on_when_there_is_room_again() {
+    void reports_out_of_memory_and_recovers_after_memory_is_freed() {
         reserve(new AddressSpace(2 << 20, Reservation::of));
         List<Integer> pieces = new ArrayList<>();
         assertThatThrownBy(() -> {
@@ -164,7 +164,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_command_knows_beforehand_whether_its_pieces_fit() {
+    void a_command_knows_beforehand_whether_its_allocations_fit() {
         reserve(new AddressSpace(32 << 20, Reservation::of));
         assertThat(memory.prepare(30_000_000)).isFalse();
         assertThat(memory.prepare(5_000_000)).isTrue();
@@ -185,10 +185,10 @@ final class MemoryTest {
 
     @Test
     void opens_and_gives_back_whole_pages_of_64_kib() {
-        reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, StrictSystem::new));
+        reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, NoOvercommitReservation::new));
         for (int size = 1 << 10; size <= 1 << 27; size *= 2) {
             memory.free(memory.allocate(size));
-            tidy();
+            purgeAll();
         }
         assertThat(memory.residentBytes()).isLessThan(100L * SPAN);
     }
@@ -203,9 +203,9 @@ final class MemoryTest {
 
     @Test
     void goes_on_with_what_it_has_where_a_system_without_overcommit_grants_no_more() {
-        AtomicReference<StrictSystem> system = new AtomicReference<>();
+        AtomicReference<NoOvercommitReservation> system = new AtomicReference<>();
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, bytes -> {
-            system.set(new StrictSystem(bytes));
+            system.set(new NoOvercommitReservation(bytes));
             return system.get();
         }));
         int piece = memory.allocate(40 << 20);
@@ -223,7 +223,7 @@ final class MemoryTest {
     /// Simulates an operating system that commits only the first 64 MiB of data.
     private void reserveOneStep() {
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, bytes -> {
-            StrictSystem system = new StrictSystem(bytes);
+            NoOvercommitReservation system = new NoOvercommitReservation(bytes);
             system.grantedBytes = 100 << 20;
             return system;
         }));
@@ -241,7 +241,7 @@ final class MemoryTest {
     }
 
     @Test
-    void finds_room_behind_many_small_gaps_where_the_system_grants_no_more() {
+    void finds_a_free_range_behind_many_small_gaps_where_the_system_grants_no_more() {
         reserveOneStep();
         List<Integer> pieces = new ArrayList<>();
         for (int i = 0; i < 600; i++) {
@@ -273,7 +273,7 @@ final class MemoryTest {
             assertThat(references.add(memory.allocate(1000))).isTrue();
         }
         references.forEach(memory::free);
-        tidy();
+        purgeAll();
         assertThat(memory.usedBytes()).isZero();
     }
 
@@ -306,7 +306,7 @@ final class MemoryTest {
     }
 
     @Test
-    void a_large_piece_that_needs_new_pages_gives_idle_ones_back() {
+    void a_large_allocation_that_needs_new_pages_gives_idle_ones_back() {
         int[] pieces = new int[200];
         Arrays.setAll(pieces, _ -> memory.allocate(8 * SPAN));
         for (int i = 0; i < pieces.length; i += 2) {
@@ -321,28 +321,28 @@ final class MemoryTest {
 
     @Test
     void compaction_empties_sparse_parts() {
-        List<Piece> pieces = new ArrayList<>();
+        List<Allocation> pieces = new ArrayList<>();
         for (int i = 0; i < 100_000; i++) {
             pieces.add(allocate(100, i));
         }
-        List<Piece> kept = new ArrayList<>();
-        for (Piece piece : pieces) {
+        List<Allocation> kept = new ArrayList<>();
+        for (Allocation piece : pieces) {
             if (random.nextInt(10) == 0) {
                 kept.add(piece);
             } else {
                 memory.free(piece.reference);
             }
         }
-        tidy();
+        purgeAll();
         long before = memory.residentBytes();
 
         while (memory.beginCompaction(false)) {
             kept.replaceAll(piece -> memory.isSparse(piece.reference)
-                    ? new Piece(memory.move(piece.reference), piece.size, piece.number)
+                    ? new Allocation(memory.move(piece.reference), piece.size, piece.number)
                     : piece);
             memory.endCompaction();
         }
-        tidy();
+        purgeAll();
 
         long spare = 64L * SPAN;
         assertThat(before).as("seed %s", seed).isGreaterThan(10_000_000);
@@ -353,7 +353,7 @@ final class MemoryTest {
     /// Each size class caches an empty span for its next allocation. Scattered over a small address space, these
     /// spans must not cause a command to be rejected while no data is stored.
     @Test
-    void what_is_kept_for_the_next_pieces_refuses_no_command() {
+    void cached_empty_spans_do_not_cause_a_command_to_be_rejected() {
         reserve(Memory.addresses(24L << 20));
         List<Integer> between = new ArrayList<>();
         List<Integer> last = new ArrayList<>();
@@ -379,26 +379,26 @@ final class MemoryTest {
     }
 
     @Test
-    void pages_are_made_a_little_ahead_of_large_data_and_go_back_with_them() {
-        StrictSystem system = new StrictSystem(1L << 30);
+    void pages_are_prefaulted_a_little_ahead_of_large_data_and_go_back_with_them() {
+        NoOvercommitReservation system = new NoOvercommitReservation(1L << 30);
         reserve(new AddressSpace(1L << 29, _ -> system));
         int[] pieces = new int[(100 << 20) / (SPAN / 2)];
 
         Arrays.setAll(pieces, _ -> memory.allocate(SPAN / 2));
 
-        assertThat((long) system.madeAhead.nextSetBit(0) * SPAN).isBetween(64L << 20, 66L << 20);
-        assertThat((long) system.madeAhead.length() * SPAN).isBetween(104L << 20, 108L << 20);
+        assertThat((long) system.prefaulted.nextSetBit(0) * SPAN).isBetween(64L << 20, 66L << 20);
+        assertThat((long) system.prefaulted.length() * SPAN).isBetween(104L << 20, 108L << 20);
 
         Arrays.stream(pieces).forEach(memory::free);
         memory.allocator().releaseEmpty();
-        tidy();
+        purgeAll();
 
-        assertThat(system.madeAhead.cardinality()).isZero();
+        assertThat(system.prefaulted.cardinality()).isZero();
     }
 
     @Test
-    void pages_are_made_ahead_in_the_holes_between_data_too() {
-        StrictSystem system = new StrictSystem(1L << 30);
+    void pages_are_prefaulted_in_the_gaps_between_data_too() {
+        NoOvercommitReservation system = new NoOvercommitReservation(1L << 30);
         reserve(new AddressSpace(1L << 29, _ -> system));
         int[] pieces = new int[(100 << 20) / (SPAN / 2)];
         Arrays.setAll(pieces, _ -> memory.allocate(SPAN / 2));
@@ -408,23 +408,23 @@ final class MemoryTest {
             }
         }
         memory.allocator().releaseEmpty();
-        tidy();
+        purgeAll();
 
         int last = 0;
         for (int i = 0; i < 4 * Spans.SPARE; i++) {
             last = memory.allocate(SPAN / 2);
         }
 
-        assertThat(system.madeAhead.get((int) (memory.at(last) / SPAN))).isTrue();
+        assertThat(system.prefaulted.get((int) (memory.at(last) / SPAN))).isTrue();
     }
 
     @Test
-    void a_large_piece_takes_the_pages_that_another_has_left() {
+    void a_large_allocation_takes_the_pages_that_another_has_left() {
         int higher = memory.allocate(200 * SPAN);
         int lower = memory.allocate(2 * SPAN);
         memory.free(higher);
         memory.free(lower);
-        tidy();
+        purgeAll();
         long resident = memory.residentBytes();
 
         memory.allocate(2 * SPAN);
@@ -434,7 +434,7 @@ final class MemoryTest {
 
     /// Every address ever used costs span-table and page-table entries: 260 MiB for the whole address space.
     @Test
-    void large_pieces_of_changing_sizes_stay_within_their_addresses() {
+    void large_allocations_of_changing_sizes_stay_within_their_addresses() {
         int[] pieces = new int[3000];
         Arrays.setAll(pieces, _ -> memory.allocate(random.nextLong(33_000, 200_000)));
         long highest = 0;

@@ -38,35 +38,35 @@ final class SnapshotProtocolIT {
     private static final int RUNS = 200;
 
     /// A mutation: one source line of the copy-on-write protocol and its replacement.
-    record Break(String what, ProtocolTrial trial, String file, String line, String instead) {
+    record Mutation(String what, ProtocolTrial trial, String file, String line, String instead) {
         @Override
         public String toString() {
             return what;
         }
     }
 
-    static Stream<Break> breaks() {
+    static Stream<Mutation> breaks() {
         return Stream.of(
-                new Break(
+                new Mutation(
                         "a block changes before its image is kept",
                         ProtocolTrial.SNAPSHOTS,
                         "SnapshotScenario.java",
                         "memory.willWrite(slot, 4);\n        memory.putInt(slot, piece);",
                         "memory.putInt(slot, piece);\n        memory.willWrite(slot, 4);"),
-                new Break(
+                new Mutation(
                         "an image can be found before it is whole",
                         ProtocolTrial.RACE,
                         "CopyOnWriteBlocks.java",
                         "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);",
                         "ENTRY.setOpaque(directory, block << 3, (long) running << NUMBER_SHIFT | image);"
                                 + "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);"),
-                new Break(
+                new Mutation(
                         "a view does not look for images",
                         ProtocolTrial.SNAPSHOTS,
                         "SnapshotView.java",
                         "if (entry >>> 32 != snapshot) {",
                         "if (entry >= 0) {"),
-                new Break(
+                new Mutation(
                         "a view looks for an image before it copies the block, and not after",
                         ProtocolTrial.RACE,
                         "SnapshotView.java",
@@ -74,49 +74,49 @@ final class SnapshotProtocolIT {
                                 + "            long image = imageOf(at);",
                         "long image = imageOf(at);\n"
                                 + "            MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);"),
-                new Break(
+                new Mutation(
                         "images of an older snapshot count for this one",
                         ProtocolTrial.SNAPSHOTS,
                         "CopyOnWriteBlocks.java",
                         ">>> NUMBER_SHIFT == running;",
                         ">>> NUMBER_SHIFT != 0;"),
-                new Break(
+                new Mutation(
                         "images are written over while the snapshot runs",
                         ProtocolTrial.SNAPSHOTS,
                         "CopyOnWriteBlocks.java",
                         "spans.giveAfterSnapshot(span);",
                         "spans.give(span, 1);"),
-                new Break(
+                new Mutation(
                         "a view is not told that its snapshot has ended",
                         ProtocolTrial.SNAPSHOTS,
                         "CopyOnWriteBlocks.java",
                         "ENTRY.setOpaque(directory, 0L, 0L);",
                         ""),
-                new Break(
+                new Mutation(
                         "new pieces lie between those that the snapshot can reach",
                         ProtocolTrial.SNAPSHOTS,
                         "Allocator.java",
                         "older = rings;\n        rings = none;",
                         ""),
-                new Break(
+                new Mutation(
                         "an emptied span is used again while the snapshot runs",
                         ProtocolTrial.SNAPSHOTS,
                         "Allocator.java",
                         "freeSlots[c] -= classes.slots(c);\n        if (isOlder) {",
                         "freeSlots[c] -= classes.slots(c);\n        if (c < 0) {"),
-                new Break(
+                new Mutation(
                         "a freed run is used again while the snapshot runs",
                         ProtocolTrial.SNAPSHOTS,
                         "Allocator.java",
                         "if (isOlder(span)) {",
                         "if (span < 0) {"),
-                new Break(
+                new Mutation(
                         "a type does not announce a change",
                         ProtocolTrial.SNAPSHOTS,
                         "SnapshotScenario.java",
                         "memory.willWrite(slot, 4);",
                         ""),
-                new Break(
+                new Mutation(
                         "a type does not announce a change, and no snapshot runs",
                         ProtocolTrial.CHECKED_MEMORY,
                         "SnapshotScenario.java",
@@ -129,7 +129,7 @@ final class SnapshotProtocolIT {
 
     @ParameterizedTest
     @MethodSource("breaks")
-    void notices_that(Break broken) throws Exception {
+    void notices_that(Mutation broken) throws Exception {
         Method trial = compile(broken);
         for (int seed = 1; seed <= RUNS; seed++) {
             try {
@@ -148,7 +148,7 @@ final class SnapshotProtocolIT {
     @ParameterizedTest
     @EnumSource(ProtocolTrial.class)
     void finds_nothing_where_nothing_is_broken(ProtocolTrial trial) throws Exception {
-        Method method = compile(new Break(
+        Method method = compile(new Mutation(
                 "nothing",
                 trial,
                 "CopyOnWriteBlocks.java",
@@ -170,7 +170,7 @@ final class SnapshotProtocolIT {
         }
     }
 
-    private Method compile(Break broken) throws IOException, ReflectiveOperationException {
+    private Method compile(Mutation broken) throws IOException, ReflectiveOperationException {
         Path sources = Files.createDirectories(work.resolve("sources"));
         try (Stream<Path> files = Files.list(SOURCES)) {
             for (Path file : (Iterable<Path>) files::iterator) {
@@ -188,16 +188,16 @@ final class SnapshotProtocolIT {
 
         Path classes = Files.createDirectories(work.resolve("classes"));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter complaints = new StringWriter();
+        StringWriter diagnostics = new StringWriter();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null);
                 Stream<Path> files = Files.list(sources)) {
             List<Path> all = new ArrayList<>(files.toList());
             List<String> options = List.of(
                     "-d", classes.toString(), "-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"));
             boolean isCompiled = compiler.getTask(
-                            complaints, manager, null, options, null, manager.getJavaFileObjectsFromPaths(all))
+                            diagnostics, manager, null, options, null, manager.getJavaFileObjectsFromPaths(all))
                     .call();
-            assertThat(isCompiled).as("%s", complaints).isTrue();
+            assertThat(isCompiled).as("%s", diagnostics).isTrue();
         }
         URL[] path = {classes.toUri().toURL()};
         Class<?> trial = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())

@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 /// ```
 final class SnapshotScenario {
     private static final int HEADER = 12;
-    private static final int CHANGES_A_TURN = 50;
+    private static final int CHANGES_PER_ITERATION = 50;
     private static final long USUAL_BUDGET = 1L << 30;
     private static final long SMALL_BUDGET = 1L << 20;
 
@@ -130,13 +130,13 @@ final class SnapshotScenario {
         }
     }
 
-    private void turn(int turn) {
-        boolean grows = turn * CHANGES_A_TURN / versions.length % 2 == 0;
-        for (int i = 0; i < CHANGES_A_TURN; i++) {
+    private void iteration(int iteration) {
+        boolean grows = iteration * CHANGES_PER_ITERATION / versions.length % 2 == 0;
+        for (int i = 0; i < CHANGES_PER_ITERATION; i++) {
             change(grows);
             memory.endCommand();
         }
-        if (turn % 100 == 0) {
+        if (iteration % 100 == 0) {
             compact();
             memory.endCommand();
         }
@@ -144,28 +144,28 @@ final class SnapshotScenario {
 
     /// Takes and verifies the given number of snapshots.
     void run(int snapshots) throws InterruptedException, ExecutionException {
-        int turn = 0;
-        for (; turn < versions.length / CHANGES_A_TURN; turn++) {
-            turn(turn);
+        int iteration = 0;
+        for (; iteration < versions.length / CHANGES_PER_ITERATION; iteration++) {
+            iteration(iteration);
         }
         for (int snapshot = 0; snapshot < snapshots; snapshot++) {
             int pause = random.nextInt(20);
-            for (int end = turn + pause; turn < end; turn++) {
-                turn(turn);
+            for (int end = iteration + pause; iteration < end; iteration++) {
+                iteration(iteration);
             }
             boolean endsEarly = snapshot % 8 == 6;
             SnapshotView view = memory.beginSnapshot(snapshot % 8 == 7 ? SMALL_BUDGET : USUAL_BUDGET);
             int[] instant = versions.clone();
             int expected = present;
             CompletableFuture<Integer> result = CompletableFuture.supplyAsync(() -> compare(view, instant));
-            int turnsLeft = endsEarly ? random.nextInt(20) : Integer.MAX_VALUE;
-            while (!result.isDone() && turnsLeft-- > 0) {
-                turn(turn++);
-                changedMeanwhile += CHANGES_A_TURN;
+            int iterationsLeft = endsEarly ? random.nextInt(20) : Integer.MAX_VALUE;
+            while (!result.isDone() && iterationsLeft-- > 0) {
+                iteration(iteration++);
+                changedMeanwhile += CHANGES_PER_ITERATION;
             }
-            if (turnsLeft <= 0) {
+            if (iterationsLeft <= 0) {
                 memory.endSnapshot();
-                turn(turn++);
+                iteration(iteration++);
             }
             int found = result.get();
             memory.endSnapshot();

@@ -23,7 +23,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void the_owner_of_the_test_announces_all_that_it_changes() throws Exception {
+    void the_scenario_announces_all_that_it_changes() throws Exception {
         try (Memory memory = CheckedMemory.reserve()) {
             new SnapshotScenario(memory, 1_000, seed).run(10);
         }
@@ -54,7 +54,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void a_view_says_that_its_snapshot_has_ended() {
+    void a_view_reports_that_its_snapshot_has_ended() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotView view = memory.beginSnapshot(BUDGET);
             memory.endSnapshot();
@@ -93,7 +93,7 @@ final class SnapshotTest {
     }
 
     @Test
-    void new_pieces_cost_a_snapshot_nothing() {
+    void new_allocations_cost_a_snapshot_nothing() {
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             for (int i = 0; i < 10_000; i++) {
                 memory.allocate(100);
@@ -113,7 +113,7 @@ final class SnapshotTest {
     /// ARM may load the current snapshot number before the block's directory entry. The directory below holds the
     /// values that a view sees if the main thread starts the next snapshot between those two loads.
     @Test
-    void a_view_that_meets_an_image_of_a_later_snapshot_has_ended() {
+    void a_view_that_meets_a_block_copy_of_a_later_snapshot_has_ended() {
         MemorySegment directory = MemorySegment.ofArray(new long[] {7, 8L << 32 | 2, 0});
         SnapshotView view =
                 new SnapshotView(MemorySegment.ofArray(new byte[3 * CopyOnWriteBlocks.SIZE]), directory, 7, 3);

@@ -134,7 +134,7 @@ public final class PeerServer implements Server {
     @Override
     public void awaitExit() {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("redis-server did not end; its log:\n" + log());
             }
         } catch (InterruptedException interrupted) {

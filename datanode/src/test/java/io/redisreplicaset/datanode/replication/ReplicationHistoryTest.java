@@ -55,7 +55,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void refuses_a_history_that_it_never_heard_of() {
+    void refuses_an_unknown_replication_id() {
         assertThat(judge(FOREIGN, 101)).isEqualTo(new FullSync(Reason.UNKNOWN_HISTORY));
     }
 
@@ -74,7 +74,7 @@ final class ReplicationHistoryTest {
     }
 
     @Test
-    void resumes_nobody_without_a_backlog() {
+    void resumes_no_replica_without_a_backlog() {
         assertThat(HISTORY.decide(new PsyncRequest.Continue(OURS, 150), Optional.empty()))
                 .isEqualTo(new FullSync(Reason.NO_BACKLOG));
     }

@@ -79,7 +79,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void nothing_is_kept_before_somebody_wants_it() {
+    void nothing_is_kept_before_the_backlog_is_enabled() {
         assertThat(stream.range()).isEmpty();
         assertThatThrownBy(() -> append(1)).isInstanceOf(IllegalStateException.class);
         stream.enableBacklog();
@@ -137,7 +137,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void a_reader_that_is_still_to_get_its_first_byte_keeps_its_place() {
+    void a_reader_that_is_still_to_get_its_first_byte_keeps_its_offset() {
         stream.enableBacklog();
         ReplicationStream.Cursor patient = stream.cursorAt(1);
         append(5 * BLOCK);
@@ -172,7 +172,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void another_history_begins_where_it_is_told() {
+    void the_stream_restarts_at_the_given_offset() {
         stream.enableBacklog();
         append(100);
         stream.restartAt(5000);
@@ -199,7 +199,7 @@ final class ReplicationStreamTest {
     }
 
     @Test
-    void many_readers_at_random_places_all_read_what_was_written() {
+    void many_readers_at_random_offsets_all_read_what_was_written() {
         long seed = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);
         stream.capacity(3L * BLOCK);

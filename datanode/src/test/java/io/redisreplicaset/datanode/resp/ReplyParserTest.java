@@ -113,7 +113,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void takes_the_number_of_elements_for_a_claim_and_not_for_an_order_of_memory() {
+    void does_not_preallocate_for_the_declared_element_count() {
         assertThat(read("*1048576\r\n")).isNull();
         assertThat(read("*1048576\r\n")).isNull();
     }
@@ -133,7 +133,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void refuses_a_row_of_attributes_without_end() {
+    void refuses_a_sequence_of_attributes_without_end() {
         assertThatThrownBy(() -> read("|0\r\n".repeat(50_000)))
                 .isInstanceOf(RespProtocolException.class)
                 .hasMessage("reply nested deeper than 16");
@@ -159,7 +159,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void says_what_was_wanted_and_what_came() {
+    void errors_name_the_expected_and_the_actual_input() {
         assertThatThrownBy(() -> read("\u0001")).hasMessage("expected a RESP type, got '\u0001'");
         assertThatThrownBy(() -> new ReplyParserTest().read(":ten\r\n"))
                 .hasMessage("expected a whole number, got 'ten'");
@@ -174,7 +174,7 @@ final class ReplyParserTest {
     }
 
     @Test
-    void tells_a_value_as_text() {
+    void formats_a_value_as_text() {
         assertThat(Objects.requireNonNull(read("*6\r\n+a\r\n-b\r\n:1\r\n,2.5\r\n#t\r\n_\r\n"))
                         .asText())
                 .isEqualTo("[a, b, 1, 2.5, true, ]");

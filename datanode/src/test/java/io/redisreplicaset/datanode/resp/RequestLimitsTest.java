@@ -17,10 +17,10 @@ final class RequestLimitsTest {
         return parser.parse(buffer, 0, buffer.length);
     }
 
-    private void refuses(String text, String complaint) {
+    private void refuses(String text, String message) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(RespProtocolException.class)
-                .hasMessage(complaint);
+                .hasMessage(message);
     }
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ final class RequestLimitsTest {
     }
 
     @Test
-    void takes_the_largest_number_of_arguments_for_a_claim_and_not_for_an_order_of_memory() {
+    void does_not_preallocate_for_the_declared_argument_count() {
         assertThat(parse("*2147483647\r\n$4\r\nPING\r\n")).isFalse();
     }
 
@@ -92,7 +92,7 @@ final class RequestLimitsTest {
     }
 
     @Test
-    void lets_somebody_without_a_password_send_no_more_than_a_greeting() {
+    void limits_the_request_size_of_an_unauthenticated_client() {
         parser.limits(512L * 1024 * 1024, false);
 
         assertThat(parse("*10\r\n")).isFalse();

@@ -44,7 +44,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void finds_a_request_and_says_how_long_it_is() {
+    void finds_a_request_and_reports_how_long_it_is() {
         byte[] buffer = bytes(SET);
 
         boolean isWhole = parser.parse(buffer, 0, buffer.length);
@@ -108,7 +108,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void says_how_many_bytes_a_large_argument_still_needs() {
+    void reports_how_many_bytes_a_large_argument_still_needs() {
         byte[] head = bytes("*2\r\n$3\r\nSET\r\n$100\r\nabc");
 
         parser.parse(head, 0, head.length);
@@ -117,7 +117,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void says_one_byte_where_it_can_not_know_more() {
+    void reports_one_byte_where_it_can_not_know_more() {
         byte[] head = bytes("*2\r\n$3\r\nSET\r\n$1");
 
         parser.parse(head, 0, head.length);
@@ -148,7 +148,7 @@ final class RequestParserTest {
     }
 
     @Test
-    void reads_more_arguments_than_it_first_has_room_for() {
+    void reads_more_arguments_than_its_initial_capacity() {
         StringBuilder text = new StringBuilder("*3000\r\n");
         for (int i = 0; i < 3000; i++) {
             text.append("$4\r\n%04d\r\n".formatted(i));

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RequestPeekerTest {
-    private final RequestPeeker glance = new RequestPeeker();
+    private final RequestPeeker peeker = new RequestPeeker();
 
     @Test
     void sees_the_arguments_of_each_request_that_the_parser_finds() {
@@ -29,10 +29,10 @@ final class RequestPeekerTest {
         int at = 0;
         for (int i = 0; i < 500; i++) {
             assertThat(parser.parse(requests.buffer(), at, requests.length())).isTrue();
-            int next = glance.next(requests.buffer(), at, requests.length());
+            int next = peeker.next(requests.buffer(), at, requests.length());
             at += parser.consumed();
             assertThat(next).as("seed %s", seed).isEqualTo(at);
-            assertThat(words(glance.request())).as("seed %s", seed).isDeepEqualTo(words(parser.request()));
+            assertThat(words(peeker.request())).as("seed %s", seed).isDeepEqualTo(words(parser.request()));
         }
     }
 
@@ -58,13 +58,13 @@ final class RequestPeekerTest {
     void leaves_what_is_not_whole_or_not_plain_to_the_parser(String bytes) {
         byte[] buffer = bytes.getBytes(StandardCharsets.US_ASCII);
 
-        assertThat(glance.next(buffer, 0, buffer.length)).isEqualTo(-1);
+        assertThat(peeker.next(buffer, 0, buffer.length)).isEqualTo(-1);
     }
 
     @Test
-    void does_not_walk_through_a_request_of_very_many_arguments() {
+    void does_not_scan_a_request_of_very_many_arguments() {
         byte[] buffer = ("*5000\r\n" + "$1\r\na\r\n".repeat(5000)).getBytes(StandardCharsets.US_ASCII);
 
-        assertThat(glance.next(buffer, 0, buffer.length)).isEqualTo(-1);
+        assertThat(peeker.next(buffer, 0, buffer.length)).isEqualTo(-1);
     }
 }

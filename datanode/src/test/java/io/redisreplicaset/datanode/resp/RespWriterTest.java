@@ -15,7 +15,7 @@ final class RespWriterTest {
     }
 
     /// Asserts the RESP2 and RESP3 encodings of one reply.
-    private static void has(String version2, String version3, Consumer<RespWriter> reply) {
+    private static void assertEncodings(String version2, String version3, Consumer<RespWriter> reply) {
         for (int version = 2; version <= 3; version++) {
             RespWriterTest test = new RespWriterTest();
             test.writer.protocol(version);
@@ -24,8 +24,8 @@ final class RespWriterTest {
         }
     }
 
-    private static void hasOneForm(String expected, Consumer<RespWriter> reply) {
-        has(expected, expected, reply);
+    private static void assertSameEncoding(String expected, Consumer<RespWriter> reply) {
+        assertEncodings(expected, expected, reply);
     }
 
     @Test
@@ -49,71 +49,71 @@ final class RespWriterTest {
 
     @Test
     void writes_text() {
-        hasOneForm("+PONG\r\n", writer -> writer.simple("PONG"));
-        hasOneForm("+OK\r\n", RespWriter::ok);
-        hasOneForm("+gr\u00FCn\r\n", writer -> writer.simple("gr\u00FCn"));
+        assertSameEncoding("+PONG\r\n", writer -> writer.simple("PONG"));
+        assertSameEncoding("+OK\r\n", RespWriter::ok);
+        assertSameEncoding("+gr\u00FCn\r\n", writer -> writer.simple("gr\u00FCn"));
     }
 
     @Test
     void writes_an_error_on_one_line() {
-        hasOneForm("-ERR a  b\r\n", writer -> writer.error("ERR a\r\nb"));
+        assertSameEncoding("-ERR a  b\r\n", writer -> writer.error("ERR a\r\nb"));
     }
 
     @Test
     void writes_whole_numbers() {
-        hasOneForm(":0\r\n:1\r\n:-1\r\n:512\r\n", writer -> {
+        assertSameEncoding(":0\r\n:1\r\n:-1\r\n:512\r\n", writer -> {
             writer.integer(0);
             writer.integer(1);
             writer.integer(-1);
             writer.integer(512);
         });
-        hasOneForm(":-9223372036854775808\r\n", writer -> writer.integer(Long.MIN_VALUE));
-        hasOneForm(":9223372036854775807\r\n", writer -> writer.integer(Long.MAX_VALUE));
+        assertSameEncoding(":-9223372036854775808\r\n", writer -> writer.integer(Long.MIN_VALUE));
+        assertSameEncoding(":9223372036854775807\r\n", writer -> writer.integer(Long.MAX_VALUE));
     }
 
     @Test
     void writes_bytes() {
-        hasOneForm("$0\r\n\r\n", writer -> writer.bulk(new byte[0]));
-        hasOneForm("$4\r\na\r\nb\r\n", writer -> writer.bulk("a\r\nb"));
-        hasOneForm("$3\r\n\u2713\r\n", writer -> writer.bulk("\u2713"));
-        hasOneForm("$2\r\nbc\r\n", writer -> writer.bulk("abcd".getBytes(StandardCharsets.US_ASCII), 1, 2));
-        hasOneForm("$2\r\n-7\r\n", writer -> writer.bulk(-7));
-        hasOneForm("$20\r\n-9223372036854775808\r\n", writer -> writer.bulk(Long.MIN_VALUE));
+        assertSameEncoding("$0\r\n\r\n", writer -> writer.bulk(new byte[0]));
+        assertSameEncoding("$4\r\na\r\nb\r\n", writer -> writer.bulk("a\r\nb"));
+        assertSameEncoding("$3\r\n\u2713\r\n", writer -> writer.bulk("\u2713"));
+        assertSameEncoding("$2\r\nbc\r\n", writer -> writer.bulk("abcd".getBytes(StandardCharsets.US_ASCII), 1, 2));
+        assertSameEncoding("$2\r\n-7\r\n", writer -> writer.bulk(-7));
+        assertSameEncoding("$20\r\n-9223372036854775808\r\n", writer -> writer.bulk(Long.MIN_VALUE));
     }
 
     @Test
     void writes_lengths_below_and_above_those_that_it_has_ready() {
         for (int length : new int[] {511, 512, 513, 70_000}) {
-            hasOneForm("$" + length + "\r\n" + "x".repeat(length) + "\r\n", writer -> writer.bulk("x".repeat(length)));
-            hasOneForm("*" + length + "\r\n", writer -> writer.array(length));
+            assertSameEncoding("$" + length + "\r\n" + "x".repeat(length) + "\r\n", writer -> writer.bulk("x".repeat(length)));
+            assertSameEncoding("*" + length + "\r\n", writer -> writer.array(length));
         }
     }
 
     @Test
     void writes_nothing_as_what_was_asked_for() {
-        has("$-1\r\n", "_\r\n", RespWriter::nil);
-        has("*-1\r\n", "_\r\n", RespWriter::nilArray);
+        assertEncodings("$-1\r\n", "_\r\n", RespWriter::nil);
+        assertEncodings("*-1\r\n", "_\r\n", RespWriter::nilArray);
     }
 
     @Test
     void writes_collections() {
-        has("*3\r\n", "*3\r\n", writer -> writer.array(3));
-        has("*6\r\n", "%3\r\n", writer -> writer.map(3));
-        has("*3\r\n", "~3\r\n", writer -> writer.set(3));
-        has("*3\r\n", ">3\r\n", writer -> writer.push(3));
-        hasOneForm("|1\r\n", writer -> writer.attribute(1));
+        assertEncodings("*3\r\n", "*3\r\n", writer -> writer.array(3));
+        assertEncodings("*6\r\n", "%3\r\n", writer -> writer.map(3));
+        assertEncodings("*3\r\n", "~3\r\n", writer -> writer.set(3));
+        assertEncodings("*3\r\n", ">3\r\n", writer -> writer.push(3));
+        assertSameEncoding("|1\r\n", writer -> writer.attribute(1));
     }
 
     @Test
     void writes_truth() {
-        has(":1\r\n", "#t\r\n", writer -> writer.bool(true));
-        has(":0\r\n", "#f\r\n", writer -> writer.bool(false));
+        assertEncodings(":1\r\n", "#t\r\n", writer -> writer.bool(true));
+        assertEncodings(":0\r\n", "#f\r\n", writer -> writer.bool(false));
     }
 
     @Test
     void writes_numbers_that_are_not_whole_or_too_large() {
-        has("$5\r\n3.141\r\n", ",3.141\r\n", writer -> writer.decimal("3.141"));
-        has(
+        assertEncodings("$5\r\n3.141\r\n", ",3.141\r\n", writer -> writer.decimal("3.141"));
+        assertEncodings(
                 "$20\r\n12345678901234567890\r\n",
                 "(12345678901234567890\r\n",
                 writer -> writer.bigNumber("12345678901234567890"));
@@ -121,16 +121,16 @@ final class RespWriterTest {
 
     @Test
     void writes_text_of_a_kind() {
-        has("$3\r\n\u2713\r\n", "=7\r\ntxt:\u2713\r\n", writer -> writer.verbatim("txt", "\u2713"));
+        assertEncodings("$3\r\n\u2713\r\n", "=7\r\ntxt:\u2713\r\n", writer -> writer.verbatim("txt", "\u2713"));
     }
 
     @Test
     void writes_a_request() {
-        hasOneForm(
+        assertSameEncoding(
                 "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n",
                 writer -> writer.request(
                         "GET".getBytes(StandardCharsets.US_ASCII), "k".getBytes(StandardCharsets.US_ASCII)));
-        hasOneForm("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", writer -> writer.request(Request.of("GET", "k")));
+        assertSameEncoding("*2\r\n$3\r\nGET\r\n$1\r\nk\r\n", writer -> writer.request(Request.of("GET", "k")));
     }
 
     @Test

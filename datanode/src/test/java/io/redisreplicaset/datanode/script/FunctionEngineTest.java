@@ -19,13 +19,13 @@ final class FunctionEngineTest {
 
     private final ScriptUnderTest server = new ScriptUnderTest();
     private final FunctionLibraries libraries = new FunctionLibraries(MAX_BYTES);
-    private int looks;
+    private int killChecks;
     private long allowance = Long.MAX_VALUE;
     private final FunctionEngine engine = new FunctionEngine(
             new Meter.Watch() {
                 @Override
                 public void working() {
-                    if (++looks > 2000) {
+                    if (++killChecks > 2000) {
                         throw new ScriptKilledException();
                     }
                 }
@@ -41,13 +41,13 @@ final class FunctionEngineTest {
             1 << 20);
 
     private void load(String name, String body) {
-        looks = 0;
+        killChecks = 0;
         String source = "#!lua name=" + name + "\n" + body;
         engine.load(source.getBytes(StandardCharsets.ISO_8859_1), libraries, true);
     }
 
     private String call(String name) {
-        looks = 0;
+        killChecks = 0;
         RespWriter reply = new RespWriter();
         LibraryFunction function = Objects.requireNonNull(libraries.function(name), name);
         try {

@@ -22,7 +22,7 @@ final class FunctionLibrariesTest {
         return new FunctionLibrary(name, LuaString.EMPTY, all, bytes);
     }
 
-    private String told() {
+    private String summary() {
         return libraries.all().stream()
                         .map(each -> each.name()
                                 + each.functions().stream()
@@ -38,14 +38,14 @@ final class FunctionLibrariesTest {
 
         libraries.add(List.of(library("a", 200, "G"), library("b", 100, "F")), true);
 
-        assertThat(told()).isEqualTo("a[G] b[F] 2 300");
+        assertThat(summary()).isEqualTo("a[G] b[F] 2 300");
         assertThat(libraries.function("f")).isNotNull();
     }
 
     @Test
     void what_is_refused_changes_nothing() {
         libraries.add(List.of(library("a", 100, "f"), library("b", 100, "g")), false);
-        String before = told();
+        String before = summary();
 
         assertThatThrownBy(() -> libraries.add(List.of(library("c", 1, "h"), library("a", 1, "i")), false))
                 .hasMessage("ERR Library a already exists");
@@ -54,20 +54,20 @@ final class FunctionLibrariesTest {
         assertThatThrownBy(() -> libraries.add(List.of(library("a", 901, "f")), true))
                 .hasMessageStartingWith("OOM function libraries are limited to 1000 bytes");
 
-        assertThat(told()).isEqualTo(before);
+        assertThat(summary()).isEqualTo(before);
     }
 
     @Test
-    void what_is_removed_makes_room() {
+    void removing_a_library_frees_its_budget() {
         libraries.add(List.of(library("a", 1000, "f")), false);
 
         assertThat(libraries.remove("A")).isFalse();
         assertThat(libraries.remove("a")).isTrue();
         libraries.add(List.of(library("b", 1000, "F")), false);
 
-        assertThat(told()).isEqualTo("b[F] 1 1000");
+        assertThat(summary()).isEqualTo("b[F] 1 1000");
         libraries.clear();
-        assertThat(told()).isEqualTo(" 0 0");
+        assertThat(summary()).isEqualTo(" 0 0");
         assertThat(libraries.function("f")).isNull();
     }
 }

@@ -81,7 +81,7 @@ final class ScriptEngineTest {
     }
 
     @Test
-    void a_long_row_is_not_a_deep_one() {
+    void a_long_chain_does_not_count_as_nesting() {
         assertThat(script.run("return 0" + "+1".repeat(20_000))).isEqualTo(":20000\r\n");
         assertThat(script.run("local t={} t.t=t return #t" + ".t".repeat(5_000)))
                 .isEqualTo(":0\r\n");

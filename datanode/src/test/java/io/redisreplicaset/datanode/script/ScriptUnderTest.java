@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// A script engine with a fake server that returns canned replies and kills scripts that run too long.
 final class ScriptUnderTest implements ScriptHost {
-    private static final int MAX_LOOKS = 2_000;
+    private static final int MAX_KILL_CHECKS = 2_000;
 
     final List<String> called = new ArrayList<>();
     final ScriptEngine engine;
@@ -24,14 +24,14 @@ final class ScriptUnderTest implements ScriptHost {
     /// The RESP version of the calling client, used to encode the script's reply.
     int protocol = 2;
 
-    private int looks;
+    private int killChecks;
 
     ScriptUnderTest() {
         engine = new ScriptEngine(
                 new Meter.Watch() {
                     @Override
                     public void working() {
-                        if (++looks > MAX_LOOKS) {
+                        if (++killChecks > MAX_KILL_CHECKS) {
                             throw new ScriptKilledException();
                         }
                     }
@@ -52,10 +52,10 @@ final class ScriptUnderTest implements ScriptHost {
     /// @return its RESP reply, one byte per character, or `-` followed by its error
     String run(String source, String... arguments) {
         AtomicReference<String> answer = new AtomicReference<>("");
-        Thread owner = new Thread(null, () -> answer.set(answer(source, arguments)), "owner", 16L << 20);
-        owner.start();
+        Thread mainThread = new Thread(null, () -> answer.set(answer(source, arguments)), "owner", 16L << 20);
+        mainThread.start();
         try {
-            owner.join();
+            mainThread.join();
         } catch (InterruptedException ended) {
             throw new IllegalStateException(ended);
         }
@@ -64,7 +64,7 @@ final class ScriptUnderTest implements ScriptHost {
 
     /// Runs the script. The calling thread must have the stack size of the node's main thread.
     private String answer(String source, String... arguments) {
-        looks = 0;
+        killChecks = 0;
         RespWriter reply = new RespWriter();
         reply.protocol(protocol);
         List<byte[]> words = new ArrayList<>();

@@ -18,7 +18,7 @@ final class ArrivingRepliesTest {
         return replies.read(connection, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private void takeAllRoom() {
+    private void exhaustBudget() {
         for (int connection = 0; connection < ArrivingReplies.MAX_LARGE_REPLIES; connection++) {
             assertThat(read(connection, UNFINISHED_MEGABYTE)).isEmpty();
         }
@@ -26,7 +26,7 @@ final class ArrivingRepliesTest {
 
     @Test
     void only_a_few_links_hold_much_and_small_replies_pass_meanwhile() {
-        takeAllRoom();
+        exhaustBudget();
 
         assertThatThrownBy(() -> read(100, UNFINISHED_MEGABYTE)).isInstanceOf(RespProtocolException.class);
         assertThat(read(101, "+PO")).isEmpty();
@@ -34,8 +34,8 @@ final class ArrivingRepliesTest {
     }
 
     @Test
-    void a_whole_reply_and_a_closed_link_give_their_room_back() {
-        takeAllRoom();
+    void a_whole_reply_and_a_closed_link_release_their_budget() {
+        exhaustBudget();
 
         assertThat(read(0, "\r\n")).hasSize(1);
         replies.forget(1);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class HostileInputTest {
     private static final String STRANGER = "f".repeat(40);
 
-    private final World world = World.settled(1, 3, 2);
+    private final World world = World.converged(1, 3, 2);
     private final SimServer master = world.servers.getFirst();
     private final SimSentinel sentinel = world.sentinels.getFirst();
 
@@ -82,7 +82,7 @@ final class HostileInputTest {
         String flood = IntStream.range(30_000, 60_000)
                 .mapToObj(port -> "slave1:ip=10.0.0.9,port=" + port + ",state=online\r\n")
                 .collect(Collectors.joining());
-        master.forgery = info -> flood + info;
+        master.infoRewriter = info -> flood + info;
 
         world.run(1200);
 
@@ -104,7 +104,7 @@ final class HostileInputTest {
 
     @Test
     void a_master_that_lists_itself_is_not_its_own_replica() {
-        master.forgery = info -> info + "slave9:ip=10.0.0.1,port=6380\r\nslave8:ip=,port=99999\r\nslave7\r\n";
+        master.infoRewriter = info -> info + "slave9:ip=10.0.0.1,port=6380\r\nslave8:ip=,port=99999\r\nslave7\r\n";
 
         world.run(15_000);
 
@@ -114,14 +114,14 @@ final class HostileInputTest {
     @Test
     void the_offset_of_a_replica_that_follows_a_stranger_does_not_count() {
         world.servers.get(1).offset = 1_000_000;
-        world.servers.get(1).forgery = info -> info.replace("master_port:6380", "master_port:7000");
+        world.servers.get(1).infoRewriter = info -> info.replace("master_port:6380", "master_port:7000");
 
         assertFailsOverTo(6382);
     }
 
     @Test
     void a_replica_whose_link_has_been_down_for_ever_is_not_promoted() {
-        world.servers.get(1).forgery = info -> info + "master_link_down_since_seconds:" + Long.MAX_VALUE;
+        world.servers.get(1).infoRewriter = info -> info + "master_link_down_since_seconds:" + Long.MAX_VALUE;
 
         assertFailsOverTo(6382);
     }
@@ -139,7 +139,7 @@ final class HostileInputTest {
         master.kill();
         world.run(15_000);
 
-        assertThat(world.story()).contains("+try-failover");
+        assertThat(world.traceText()).contains("+try-failover");
         assertThat(world.leaders).isEmpty();
     }
 

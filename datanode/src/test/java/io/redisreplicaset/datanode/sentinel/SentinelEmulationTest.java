@@ -13,14 +13,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class SentinelEmulationTest {
-    private final SentinelEmulation face = new SentinelEmulation(new SentinelEmulation.Facts("kv", 20_000, 2000));
+    private final SentinelEmulation emulation = new SentinelEmulation(new SentinelEmulation.Facts("kv", 20_000, 2000));
     private List<String> voters = List.of("a", "b", "c");
 
     private static PeerStatus peer(String host, String role, long epoch, boolean connected) {
         return new PeerStatus(new PeerAddress(host, host, 6379), host, connected, 0, epoch, role, epoch);
     }
 
-    private List<String> see(Role role, long epoch, long promised, boolean isCutOff, PeerStatus... peers) {
+    private List<String> observe(Role role, long epoch, long promised, boolean isCutOff, PeerStatus... peers) {
         MembershipStatus status = new MembershipStatus(
                 "set",
                 "a",
@@ -42,30 +42,30 @@ final class SentinelEmulationTest {
                 false,
                 false,
                 List.of(peers));
-        return face.update(status, new SentinelEmulation.Self(new Address("a", 6379), isCutOff, 0, 0)).stream()
+        return emulation.update(status, new SentinelEmulation.Self(new Address("a", 6379), isCutOff, 0, 0)).stream()
                 .map(each -> each.event() + " " + each.payload())
                 .toList();
     }
 
     private String ask(Subcommand subcommand) {
-        return face.answer(subcommand, List.of("kv")).asText();
+        return emulation.answer(subcommand, List.of("kv")).asText();
     }
 
     @Test
-    void tells_of_a_failover_in_the_words_of_sentinel() {
+    void publishes_a_failover_as_sentinel_events() {
         PeerStatus dead = peer("b", "master", 1, false);
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
 
-        assertThat(see(Role.REPLICA, 1, 1, false, dead, peer("c", "replica", 1, true)))
+        assertThat(observe(Role.REPLICA, 1, 1, false, dead, peer("c", "replica", 1, true)))
                 .containsExactly("+sdown master kv b 6379");
-        assertThat(see(Role.REPLICA, 2, 2, false, dead, peer("c", "master", 2, true)))
+        assertThat(observe(Role.REPLICA, 2, 2, false, dead, peer("c", "master", 2, true)))
                 .containsExactly(
                         "+new-epoch 2",
                         "+switch-master kv b 6379 c 6379",
                         "+slave slave a:6379 a 6379 @ kv c 6379",
                         "+slave slave b:6379 b 6379 @ kv c 6379",
                         "+sdown slave b:6379 b 6379 @ kv c 6379");
-        assertThat(see(Role.REPLICA, 2, 2, false, peer("b", "replica", 2, true), peer("c", "master", 2, true)))
+        assertThat(observe(Role.REPLICA, 2, 2, false, peer("b", "replica", 2, true), peer("c", "master", 2, true)))
                 .containsExactly("-sdown slave b:6379 b 6379 @ kv c 6379");
         assertThat(ask(Subcommand.SENTINELS)).contains("ip, b, port, 26379", "ip, c, port, 26379");
     }
@@ -78,7 +78,7 @@ final class SentinelEmulationTest {
         var replica = new PeerStatus(
                 new PeerAddress("c", "c", 6379), "c", true, 0, 1, "replica", 1, busyMillis, stalledMillis);
 
-        List<String> events = see(Role.REPLICA, 1, 1, false, master, replica);
+        List<String> events = observe(Role.REPLICA, 1, 1, false, master, replica);
 
         assertThat(events.contains("+sdown slave c:6379 c 6379 @ kv b 6379")).isEqualTo(isDown);
         assertThat(ask(Subcommand.REPLICAS)).contains("runid, c, flags, " + (isDown ? "s_down,slave," : "slave,"));
@@ -86,10 +86,10 @@ final class SentinelEmulationTest {
 
     @Test
     void the_master_port_is_given_wherever_the_master_is_named_and_never_for_a_replica() {
-        face.announceMasterAt(-1);
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
+        emulation.announceMasterAt(-1);
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
 
-        assertThat(see(Role.REPLICA, 2, 2, false, peer("b", "replica", 2, true), peer("c", "master", 2, true)))
+        assertThat(observe(Role.REPLICA, 2, 2, false, peer("b", "replica", 2, true), peer("c", "master", 2, true)))
                 .containsExactly(
                         "+new-epoch 2",
                         "+switch-master kv b 6378 c 6378",
@@ -101,71 +101,71 @@ final class SentinelEmulationTest {
         assertThat(ask(Subcommand.REPLICAS))
                 .contains("ip, a, port, 6379", "ip, b, port, 6379", "master-host, c, master-port, 6378")
                 .doesNotContain("ip, c,");
-        assertThat(face.info().get("master0")).contains("address=c:6378");
+        assertThat(emulation.info().get("master0")).contains("address=c:6378");
     }
 
     @Test
     void during_a_switchover_the_master_port_of_the_fenced_master_is_named() {
         PeerStatus other = peer("c", "replica", 1, true);
-        face.announceMasterAt(-1);
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), other);
+        emulation.announceMasterAt(-1);
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), other);
 
-        see(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true), other);
+        observe(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true), other);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).as("not fenced yet").isEmpty();
 
-        see(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, true), other);
+        observe(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, true), other);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6378]");
         assertThat(ask(Subcommand.MASTERS)).contains("ip, b, port, 6378", "flags, master,");
 
-        see(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, false), other);
+        observe(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, false), other);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).as("unreachable").isEmpty();
 
-        face.announceMasterAt(0);
-        see(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, true), other);
+        emulation.announceMasterAt(0);
+        observe(Role.REPLICA, 1, 2, false, peer("b", "fenced", 1, true), other);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).as("its own port").isEmpty();
     }
 
     @Test
     void a_fenced_master_names_its_own_master_port_unless_it_is_cut_off() {
         PeerStatus replica = peer("b", "replica", 1, true);
-        face.announceMasterAt(-1);
-        see(Role.MASTER, 1, 1, false, replica);
+        emulation.announceMasterAt(-1);
+        observe(Role.MASTER, 1, 1, false, replica);
 
-        see(Role.MASTER, 1, 1, true, replica);
+        observe(Role.MASTER, 1, 1, true, replica);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
 
-        see(Role.FENCED, 1, 2, false, replica);
+        observe(Role.FENCED, 1, 2, false, replica);
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[a, 6378]");
 
-        see(Role.FENCED, 1, 2, false, peer("b", "replica", 1, false));
+        observe(Role.FENCED, 1, 2, false, peer("b", "replica", 1, false));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
     }
 
     @Test
-    void subscribers_hear_of_another_port_of_the_same_master() {
+    void subscribers_are_notified_of_another_port_of_the_same_master() {
         PeerStatus master = peer("b", "master", 1, true);
-        face.announceMasterAt(-1);
-        see(Role.REPLICA, 1, 1, false, master);
+        emulation.announceMasterAt(-1);
+        observe(Role.REPLICA, 1, 1, false, master);
 
-        face.announceMasterAt(0);
+        emulation.announceMasterAt(0);
 
-        assertThat(see(Role.REPLICA, 1, 1, false, master)).contains("+switch-master kv b 6378 b 6379");
-        assertThat(see(Role.REPLICA, 1, 1, false, master)).isEmpty();
+        assertThat(observe(Role.REPLICA, 1, 1, false, master)).contains("+switch-master kv b 6378 b 6379");
+        assertThat(observe(Role.REPLICA, 1, 1, false, master)).isEmpty();
     }
 
     @Test
     void names_no_master_of_an_epoch_below_its_promise() {
-        see(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true));
+        observe(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
     }
 
     @Test
     void never_goes_back_to_a_master_of_a_lower_epoch() {
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 2, true));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 2, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
 
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
     }
@@ -174,18 +174,18 @@ final class SentinelEmulationTest {
     void an_epoch_that_no_election_can_have_reached_changes_nothing() {
         PeerStatus master = peer("b", "master", 1, true);
 
-        see(Role.REPLICA, 1, 1, false, master, peer("c", "master", 2_000_000_000, true));
+        observe(Role.REPLICA, 1, 1, false, master, peer("c", "master", 2_000_000_000, true));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
     }
 
     @Test
     void a_master_that_is_cut_off_does_not_name_itself() {
-        see(Role.MASTER, 1, 1, false, peer("b", "replica", 1, true));
+        observe(Role.MASTER, 1, 1, false, peer("b", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[a, 6379]");
         assertThat(ask(Subcommand.CKQUORUM)).startsWith("OK 2 usable");
 
-        see(Role.MASTER, 1, 1, true, peer("b", "replica", 1, false));
+        observe(Role.MASTER, 1, 1, true, peer("b", "replica", 1, false));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
         assertThat(ask(Subcommand.CKQUORUM)).startsWith("NOQUORUM 1 usable");
@@ -193,13 +193,13 @@ final class SentinelEmulationTest {
 
     @Test
     void a_replica_that_is_cut_off_does_not_name_the_master_that_it_knew() {
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, true));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
 
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, false));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, false));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
 
-        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, false));
+        observe(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, false));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
     }
 
@@ -207,19 +207,19 @@ final class SentinelEmulationTest {
     void a_replica_that_is_cut_off_together_with_its_master_does_not_name_it() {
         voters = List.of("a", "b", "c", "d", "e");
         PeerStatus master = peer("b", "master", 1, true);
-        see(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, true));
+        observe(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
 
-        see(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, false));
+        observe(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, false));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
     }
 
     @Test
-    void a_new_replica_that_knows_no_voters_yet_names_the_master_that_it_hears() {
+    void a_new_replica_that_knows_no_voters_yet_names_the_master_that_it_can_reach() {
         voters = List.of();
 
-        see(Role.REPLICA, 0, 0, false, peer("b", "master", 1, true));
+        observe(Role.REPLICA, 0, 0, false, peer("b", "master", 1, true));
 
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
     }

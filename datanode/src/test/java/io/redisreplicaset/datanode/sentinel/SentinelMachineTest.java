@@ -13,7 +13,7 @@ final class SentinelMachineTest {
     private static final String OTHER = "2".repeat(40);
     private static final String VOTE = "is-master-down-by-addr 10.0.0.1 6380 ";
 
-    private final World world = World.settled(1, 1, 1, "# a comment", "sentinel deny-scripts-reconfig no");
+    private final World world = World.converged(1, 1, 1, "# a comment", "sentinel deny-scripts-reconfig no");
     private final SimSentinel sentinel = world.sentinels.getFirst();
     private final SimServer master = world.servers.getFirst();
 
@@ -68,7 +68,7 @@ final class SentinelMachineTest {
         master.kill();
         world.run(3000);
 
-        assertThat(world.story())
+        assertThat(world.traceText())
                 .containsSubsequence(
                         "sent slave 6382", "done slave 6382", "sent slave 6383", "done slave 6383", "+failover-end ");
     }
@@ -78,7 +78,7 @@ final class SentinelMachineTest {
         master.pong = "LOADING";
         master.starts++;
         world.run(5000);
-        assertThat(world.story()).contains("+reboot").doesNotContain("+sdown");
+        assertThat(world.traceText()).contains("+reboot").doesNotContain("+sdown");
 
         sentinel.ask("set m master-reboot-down-after-period 2000");
         world.run(1000);
@@ -87,7 +87,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void lets_no_questions_pile_up_at_a_server_that_is_slow() {
+    void lets_no_requests_pile_up_at_a_server_that_is_slow() {
         sentinel.ask("debug info-period 100 ping-period 60000 publish-period 60000");
         sentinel.ask("set m down-after-milliseconds 60000");
         world.run(150);
@@ -125,7 +125,7 @@ final class SentinelMachineTest {
 
         world.run(12_000);
 
-        assertThat(world.story()).contains("-failover-abort-not-saved").doesNotContain("+switch-master");
+        assertThat(world.traceText()).contains("-failover-abort-not-saved").doesNotContain("+switch-master");
         assertThat(world.servers).extracting(server -> server.upstream).containsExactly(0, 6380, 6380);
     }
 
@@ -135,7 +135,7 @@ final class SentinelMachineTest {
 
         world.run(6000);
 
-        assertThat(world.story()).containsOnlyOnce("6381 SCRIPT KILL");
+        assertThat(world.traceText()).containsOnlyOnce("6381 SCRIPT KILL");
     }
 
     @Test
@@ -145,7 +145,7 @@ final class SentinelMachineTest {
         world.run(200);
 
         assertThat(sentinel.ask("master m")).contains("quorum, 1,");
-        assertThat(world.story()).contains("auth-pass").doesNotContain("cret");
+        assertThat(world.traceText()).contains("auth-pass").doesNotContain("cret");
     }
 
     @Test
@@ -166,8 +166,8 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_wrong_line_is_told_without_its_password() {
-        assertThatThrownBy(() -> World.settled(1, 1, 1, "sentinel auth-pass other secret"))
+    void a_wrong_line_is_reported_without_its_password() {
+        assertThatThrownBy(() -> World.converged(1, 1, 1, "sentinel auth-pass other secret"))
                 .hasMessage("file line 4: 'sentinel auth-pass ...': No such master with that name");
     }
 
@@ -210,7 +210,7 @@ final class SentinelMachineTest {
                 .hasSize(10)
                 .extracting(run -> String.join(" ", run.command()))
                 .containsOnly("/bin/tell m leader start 10.0.0.1 6380 10.0.0.1 6381");
-        assertThat(world.story()).contains("-script-timeout").containsOnlyOnce("-script-error /bin/tell 9 0");
+        assertThat(world.traceText()).contains("-script-timeout").containsOnlyOnce("-script-error /bin/tell 9 0");
     }
 
     @Test
@@ -229,7 +229,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_turn_that_requests_make_long_is_a_pause_and_no_silence_of_the_master() {
+    void a_long_event_loop_iteration_enters_tilt_and_does_not_count_as_master_silence() {
         for (int request = 1; request <= 30; request++) {
             sentinel.machine.at(world.now + 100L * request).answer(Subcommand.FLUSHCONFIG, List.of());
         }
@@ -264,7 +264,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void a_replica_that_comes_back_as_a_master_counts_another_history_and_comes_last() {
+    void a_replica_that_comes_back_as_a_master_has_another_stream_and_comes_last() {
         SimServer stranger = world.servers.get(2);
         stranger.offset = 200;
         master.kill();
@@ -287,7 +287,7 @@ final class SentinelMachineTest {
     }
 
     @Test
-    void replicas_that_are_gone_give_their_places_to_new_ones() {
+    void replicas_that_are_gone_are_evicted_for_new_ones() {
         SimSentinel crowded = withAListFullOfReplicasThatAreGone();
         world.run(4000);
 

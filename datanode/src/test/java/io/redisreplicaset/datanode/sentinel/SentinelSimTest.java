@@ -18,12 +18,12 @@ final class SentinelSimTest {
         long count = Long.getLong("sentinel.seeds", 100);
         long promotions = 0;
         for (long seed = first; seed < first + count; seed++) {
-            World world = World.settled(seed, 3 + (int) (seed % 3), 1 + (int) (seed % 2));
+            World world = World.converged(seed, 3 + (int) (seed % 3), 1 + (int) (seed % 2));
             try {
-                torment(world);
+                injectFaults(world);
                 heal(world);
             } catch (AssertionError | RuntimeException broken) {
-                throw new AssertionError("seed " + seed + ": " + broken + "\n" + world.story(), broken);
+                throw new AssertionError("seed " + seed + ": " + broken + "\n" + world.traceText(), broken);
             }
             promotions += world.masters.size() - 1;
         }
@@ -34,17 +34,17 @@ final class SentinelSimTest {
                 .isGreaterThanOrEqualTo(count / 2);
     }
 
-    private static void torment(World world) {
+    private static void injectFaults(World world) {
         world.lossRate = world.random.nextDouble(0.004);
         world.lateRate = world.random.nextDouble(0.15);
-        world.doubleRate = world.random.nextDouble(0.3);
+        world.duplicateRate = world.random.nextDouble(0.3);
         for (int i = 0; i < FAULTS; i++) {
-            strike(world);
+            injectFault(world);
             world.run(world.random.nextInt(3000));
         }
     }
 
-    private static void strike(World world) {
+    private static void injectFault(World world) {
         SimSentinel sentinel = world.sentinels.get(world.random.nextInt(world.sentinels.size()));
         int millis = world.random.nextInt(8000);
         switch (world.random.nextInt(8)) {
@@ -54,9 +54,9 @@ final class SentinelSimTest {
                 world.after(millis, master::start);
             }
             case 3 -> {
-                world.parties().forEach(party -> party.side = world.random.nextInt(2));
+                world.endpoints().forEach(party -> party.side = world.random.nextInt(2));
                 world.after(millis, () -> {
-                    world.parties().forEach(party -> party.side = 0);
+                    world.endpoints().forEach(party -> party.side = 0);
                     world.cut(_ -> world.happens(0.9));
                 });
             }
@@ -72,7 +72,7 @@ final class SentinelSimTest {
     private static void heal(World world) {
         world.lossRate = 0;
         world.lateRate = 0;
-        world.doubleRate = 0;
+        world.duplicateRate = 0;
         world.run(8000);
         for (long end = world.now + HEALING_MILLIS; !agrees(world) && world.now < end; ) {
             world.run(2000);

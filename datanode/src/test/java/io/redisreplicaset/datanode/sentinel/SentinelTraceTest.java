@@ -13,14 +13,14 @@ final class SentinelTraceTest {
     private static void assertTrace(String name, World world) throws IOException {
         Path golden = Path.of("src/test/resources/sentinel", name + ".trace");
         if (Boolean.getBoolean("traces.rewrite")) {
-            Files.writeString(golden, world.story());
+            Files.writeString(golden, world.traceText());
         }
-        assertThat(world.story()).isEqualTo(Files.readString(golden));
+        assertThat(world.traceText()).isEqualTo(Files.readString(golden));
     }
 
     @Test
     void a_killed_master_is_replaced_by_the_replica_that_has_most_and_comes_back_as_a_replica() throws IOException {
-        World world = World.settled(1, 3, 2);
+        World world = World.converged(1, 3, 2);
         world.servers.get(2).offset++;
 
         world.servers.getFirst().kill();
@@ -33,7 +33,7 @@ final class SentinelTraceTest {
 
     @Test
     void a_minority_is_never_elected() throws IOException {
-        World world = World.settled(1, 3, 1);
+        World world = World.converged(1, 3, 1);
 
         world.sentinels.stream().skip(1).forEach(SimSentinel::kill);
         world.servers.getFirst().kill();
@@ -44,7 +44,7 @@ final class SentinelTraceTest {
 
     @Test
     void another_sentinel_goes_on_where_the_leader_dies() throws IOException {
-        World world = World.settled(1, 3, 2);
+        World world = World.converged(1, 3, 2);
         world.sentinels.getFirst().ask("simulate-failure crash-after-election");
 
         world.servers.getFirst().kill();
@@ -54,8 +54,8 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void a_replica_that_lies_about_its_offset_and_ignores_orders_costs_one_attempt() throws IOException {
-        World world = World.settled(1, 1, 1);
+    void a_replica_that_lies_about_its_offset_and_ignores_commands_costs_one_attempt() throws IOException {
+        World world = World.converged(1, 1, 1);
         world.servers.get(1).offset = Long.MAX_VALUE;
         world.servers.get(1).obeys = false;
 
@@ -66,8 +66,8 @@ final class SentinelTraceTest {
     }
 
     @Test
-    void a_sentinel_that_stood_still_judges_nobody_for_a_while() throws IOException {
-        World world = World.settled(1, 1, 1);
+    void a_stalled_sentinel_enters_tilt_mode() throws IOException {
+        World world = World.converged(1, 1, 1);
         world.servers.forEach(server -> server.priority = 0);
 
         world.sentinels.getFirst().frozenUntil = world.now + 2500;

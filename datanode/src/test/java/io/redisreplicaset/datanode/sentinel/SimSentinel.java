@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /// Runs the production `SentinelMachine` with an in-memory configuration file that survives restarts. Invariants are
 /// checked at each event.
-final class SimSentinel extends World.Party implements SentinelDisk {
+final class SimSentinel extends World.Endpoint implements SentinelDisk {
     final Map<Long, World.Pipe> pipes = new HashMap<>();
     final List<SentinelEffect.RunScript> scripts = new ArrayList<>();
     SentinelMachine machine;
@@ -56,26 +56,26 @@ final class SimSentinel extends World.Party implements SentinelDisk {
         machine = boot();
     }
 
-    private void tick(SentinelMachine meant) {
-        tell(meant, _ -> world.after(100, () -> tick(meant)));
+    private void tick(SentinelMachine target) {
+        deliver(target, _ -> world.after(100, () -> tick(target)));
     }
 
-    /// @param meant the machine that the input is addressed to; the input is dropped if the Sentinel has restarted
+    /// @param target the machine that the input is addressed to; the input is dropped if the Sentinel has restarted
     ///     since
-    void tell(SentinelMachine meant, Consumer<SentinelMachine> news) {
+    void deliver(SentinelMachine target, Consumer<SentinelMachine> input) {
         if (world.now < frozenUntil) {
-            world.after(frozenUntil - world.now, () -> tell(meant, news));
-        } else if (isUp && meant.equals(machine)) {
-            news.accept(machine.at(world.now));
+            world.after(frozenUntil - world.now, () -> deliver(target, input));
+        } else if (isUp && target.equals(machine)) {
+            input.accept(machine.at(world.now));
             for (SentinelEffect effect : machine.advance()) {
                 if (isUp) {
-                    carryOut(effect);
+                    execute(effect);
                 }
             }
         }
     }
 
-    private void carryOut(SentinelEffect effect) {
+    private void execute(SentinelEffect effect) {
         switch (effect) {
             case SentinelEffect.Connect(long connection, Address to) -> world.connect(this, connection, to.port());
             case SentinelEffect.Send(long connection, List<String> words) ->
@@ -84,7 +84,7 @@ final class SimSentinel extends World.Party implements SentinelDisk {
             case SentinelEffect.Resolve(String host) ->
                 world.after(
                         5,
-                        () -> tell(
+                        () -> deliver(
                                 machine,
                                 it -> it.resolved(host, Optional.of(World.HOST).filter(_ -> host.equals("known")))));
             case SentinelEffect.Announce(String event, String payload, boolean _) -> check(event, payload);

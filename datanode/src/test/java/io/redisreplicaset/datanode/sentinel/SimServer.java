@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// A simulated Redis server that implements only the commands that Sentinel uses.
-final class SimServer extends World.Party {
+final class SimServer extends World.Endpoint {
     /// The port of this server's master, or 0 if it is a master.
     int upstream;
 
@@ -14,7 +14,7 @@ final class SimServer extends World.Party {
     int starts = 1;
     boolean obeys = true;
     String pong = "PONG";
-    UnaryOperator<String> forgery = UnaryOperator.identity();
+    UnaryOperator<String> infoRewriter = UnaryOperator.identity();
 
     SimServer(World world, int port, int upstream) {
         super(world, port);
@@ -30,19 +30,19 @@ final class SimServer extends World.Party {
     RespValue serve(World.Pipe pipe, List<String> words) {
         return switch (words.getFirst()) {
             case "PING" -> pong.equals("PONG") ? new RespValue.Simple(pong) : new RespValue.Failure(pong);
-            case "INFO" -> Fields.bulk(forgery.apply(info()));
+            case "INFO" -> Fields.bulk(infoRewriter.apply(info()));
             case "SUBSCRIBE" -> {
                 pipe.isSubscribed = true;
                 yield Fields.array(Fields.bulk("subscribe"), Fields.bulk(words.get(1)), new RespValue.Int(1));
             }
             default -> {
-                carryOut(pipe, words);
+                execute(pipe, words);
                 yield Fields.OK;
             }
         };
     }
 
-    private void carryOut(World.Pipe pipe, List<String> words) {
+    private void execute(World.Pipe pipe, List<String> words) {
         switch (words.getFirst()) {
             case "PUBLISH" -> publish(words.get(2));
             case "EXEC" -> world.cut(other -> other.callee.equals(this) && !other.equals(pipe));

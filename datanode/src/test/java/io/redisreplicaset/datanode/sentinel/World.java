@@ -20,7 +20,7 @@ final class World {
     static final String HOST = "10.0.0.1";
 
     /// A simulated process that accepts connections.
-    abstract static class Party {
+    abstract static class Endpoint {
         final World world;
         final int port;
         boolean isUp = true;
@@ -28,7 +28,7 @@ final class World {
         /// The side of the network partition. No message passes between different sides.
         int side;
 
-        Party(World world, int port) {
+        Endpoint(World world, int port) {
             this.world = world;
             this.port = port;
         }
@@ -44,14 +44,14 @@ final class World {
     /// One connection. Messages arrive in order, and once one is lost, all later ones are lost too.
     final class Pipe {
         final SimSentinel caller;
-        final Party callee;
+        final Endpoint callee;
         boolean isSubscribed;
         private final SentinelMachine machine;
         private final long connection;
         private long lastArrival;
         private boolean isSilent;
 
-        Pipe(SimSentinel caller, long connection, Party callee) {
+        Pipe(SimSentinel caller, long connection, Endpoint callee) {
             this.caller = caller;
             this.machine = caller.machine;
             this.connection = connection;
@@ -72,7 +72,7 @@ final class World {
 
         void send(List<String> words) {
             carry(() -> answer(callee.serve(this, words)));
-            if (happens(doubleRate) && Set.of("SENTINEL", "PUBLISH").contains(words.getFirst())) {
+            if (happens(duplicateRate) && Set.of("SENTINEL", "PUBLISH").contains(words.getFirst())) {
                 after(random.nextInt(8000), () -> {
                     if (callee.isUp) {
                         callee.serve(this, words);
@@ -82,7 +82,7 @@ final class World {
         }
 
         void answer(RespValue value) {
-            carry(() -> caller.tell(machine, it -> it.received(connection, value)));
+            carry(() -> caller.deliver(machine, it -> it.received(connection, value)));
         }
     }
 
@@ -98,9 +98,9 @@ final class World {
     long now;
     double lossRate;
     double lateRate;
-    double doubleRate;
+    double duplicateRate;
 
-    private final PriorityQueue<Due> agenda =
+    private final PriorityQueue<Due> eventQueue =
             new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::order));
     private long lastOrder;
 
@@ -109,7 +109,7 @@ final class World {
     }
 
     /// Creates three servers and `sentinelCount` Sentinels, and runs them until they have discovered each other.
-    static World settled(long seed, int sentinelCount, int quorum, String... more) {
+    static World converged(long seed, int sentinelCount, int quorum, String... more) {
         World world = new World(seed);
         for (int i = 0; i < 3; i++) {
             world.servers.add(new SimServer(world, 6380 + i, i == 0 ? 0 : 6380));
@@ -128,7 +128,7 @@ final class World {
         return world;
     }
 
-    Stream<Party> parties() {
+    Stream<Endpoint> endpoints() {
         return Stream.concat(servers.stream(), sentinels.stream());
     }
 
@@ -137,13 +137,13 @@ final class World {
     }
 
     void after(long millis, Runnable action) {
-        agenda.add(new Due(now + millis, lastOrder++, action));
+        eventQueue.add(new Due(now + millis, lastOrder++, action));
     }
 
     void run(long millis) {
         long end = now + millis;
-        while (!agenda.isEmpty() && agenda.element().at() <= end) {
-            Due next = agenda.remove();
+        while (!eventQueue.isEmpty() && eventQueue.element().at() <= end) {
+            Due next = eventQueue.remove();
             now = next.at();
             next.action().run();
         }
@@ -152,23 +152,23 @@ final class World {
 
     void connect(SimSentinel caller, long connection, int port) {
         SentinelMachine machine = caller.machine;
-        Optional<Party> callee = parties()
+        Optional<Endpoint> callee = endpoints()
                 .filter(party -> party.port == port && party.isUp && party.side == caller.side)
                 .findFirst();
         if (callee.isEmpty()) {
-            after(1, () -> caller.tell(machine, it -> it.disconnected(connection)));
+            after(1, () -> caller.deliver(machine, it -> it.disconnected(connection)));
             return;
         }
         Pipe pipe = new Pipe(caller, connection, callee.get());
         pipes.add(pipe);
         caller.pipes.put(connection, pipe);
-        after(1, () -> caller.tell(machine, it -> it.connected(connection, HOST)));
+        after(1, () -> caller.deliver(machine, it -> it.connected(connection, HOST)));
     }
 
     void cut(Predicate<Pipe> which) {
         for (Pipe pipe : pipes.stream().filter(which).toList()) {
             pipes.remove(pipe);
-            after(1, () -> pipe.caller.tell(pipe.machine, it -> it.disconnected(pipe.connection)));
+            after(1, () -> pipe.caller.deliver(pipe.machine, it -> it.disconnected(pipe.connection)));
         }
     }
 
@@ -177,7 +177,7 @@ final class World {
     }
 
     /// Returns the trace with shortened IDs and without the common host address.
-    String story() {
+    String traceText() {
         return String.join("\n", trace).replaceAll("0{35}(\\d{5})", "id$1").replaceAll(Pattern.quote(HOST) + "[ :]", "")
                 + "\n";
     }

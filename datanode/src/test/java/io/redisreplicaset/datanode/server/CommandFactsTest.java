@@ -102,7 +102,7 @@ final class CommandFactsTest {
     }
 
     @Test
-    void every_command_says_what_it_does() {
+    void every_command_has_a_summary() {
         for (CommandSpec spec : all()) {
             assertThat(spec.docs().summary()).as(spec.name()).isNotEmpty().endsWith(".");
             assertThat(spec.docs().since()).as(spec.name()).matches("\\d+\\.\\d+\\.\\d+");

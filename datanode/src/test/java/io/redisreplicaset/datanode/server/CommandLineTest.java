@@ -40,7 +40,7 @@ final class CommandLineTest {
     }
 
     @Test
-    void says_which_argument_is_wrong() {
+    void reports_which_argument_is_wrong() {
         assertThatThrownBy(() -> parse("--port", "--hz", "20"))
                 .hasMessage("command line: 'port \"--hz\" \"20\"': wrong number of arguments");
         assertThatThrownBy(() -> parse("--hz")).hasMessage("command line: 'hz': wrong number of arguments");

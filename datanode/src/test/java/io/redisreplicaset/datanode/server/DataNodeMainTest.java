@@ -10,15 +10,15 @@ final class DataNodeMainTest {
     @Test
     void an_error_ends_the_node_as_a_fault_and_not_as_a_success() {
         Error error = new StackOverflowError();
-        List<Throwable> told = new ArrayList<>();
+        List<Throwable> reported = new ArrayList<>();
 
         int code = DataNodeMain.exitCode(
                 () -> {
                     throw error;
                 },
-                told::add);
+                reported::add);
 
         assertThat(code).isEqualTo(70);
-        assertThat(told).containsExactly(error);
+        assertThat(reported).containsExactly(error);
     }
 }

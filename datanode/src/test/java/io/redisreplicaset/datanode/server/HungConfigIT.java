@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.wire.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,15 +18,15 @@ final class HungConfigIT {
     @Test
     void a_node_goes_on_when_the_disk_of_its_configuration_hangs() throws IOException, InterruptedException {
         Path file = Files.writeString(directory.resolve("redis.conf"), "hz 10\n");
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory).withConfigFile(file));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory).withConfigFile(file));
                 Wire client = new Wire(node.port())) {
             Files.delete(file);
             assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
                     .isZero();
 
-            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("disk I/O timed out after");
-            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("timed out and is still running");
-            assertThat(client.say("PING")).isEqualTo("PONG");
+            assertThat(client.callText("CONFIG", "REWRITE")).startsWith("-ERR").contains("disk I/O timed out after");
+            assertThat(client.callText("CONFIG", "REWRITE")).startsWith("-ERR").contains("timed out and is still running");
+            assertThat(client.callText("PING")).isEqualTo("PONG");
         }
     }
 }

@@ -45,7 +45,7 @@ public final class NodeProcess implements Server {
     /// @param logDirectory the directory for the log and other test files that are not the node's data
     /// @param maxFileKilobytes the file size limit (`ulimit -f`), which simulates a full disk
     /// @param port 0 for any free port
-    public record Wish(
+    public record LaunchOptions(
             Path directory,
             Path logDirectory,
             Optional<Path> configFile,
@@ -53,57 +53,57 @@ public final class NodeProcess implements Server {
             long maxFileKilobytes,
             int port,
             List<String> directives) {
-        public static Wish in(Path directory, String... directives) {
-            return new Wish(directory, directory, Optional.empty(), List.of(), NO_LIMIT, ANY_PORT, List.of(directives));
+        public static LaunchOptions in(Path directory, String... directives) {
+            return new LaunchOptions(directory, directory, Optional.empty(), List.of(), NO_LIMIT, ANY_PORT, List.of(directives));
         }
 
-        public Wish withConfigFile(Path file) {
-            return new Wish(directory, logDirectory, Optional.of(file), jvmOptions, maxFileKilobytes, port, directives);
+        public LaunchOptions withConfigFile(Path file) {
+            return new LaunchOptions(directory, logDirectory, Optional.of(file), jvmOptions, maxFileKilobytes, port, directives);
         }
 
-        public Wish withJvmOptions(String... options) {
-            return new Wish(directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives);
+        public LaunchOptions withJvmOptions(String... options) {
+            return new LaunchOptions(directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives);
         }
 
-        public Wish withFilesUpToKilobytes(long limit) {
-            return new Wish(directory, logDirectory, configFile, jvmOptions, limit, port, directives);
+        public LaunchOptions withFilesUpToKilobytes(long limit) {
+            return new LaunchOptions(directory, logDirectory, configFile, jvmOptions, limit, port, directives);
         }
 
-        public Wish loggingTo(Path other) {
-            return new Wish(directory, other, configFile, jvmOptions, maxFileKilobytes, port, directives);
+        public LaunchOptions loggingTo(Path other) {
+            return new LaunchOptions(directory, other, configFile, jvmOptions, maxFileKilobytes, port, directives);
         }
 
-        public Wish atPort(int wanted) {
-            return new Wish(directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives);
+        public LaunchOptions atPort(int wanted) {
+            return new LaunchOptions(directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives);
         }
     }
 
     /// Starts a node and waits until it has loaded its data.
-    public static NodeProcess serving(Wish wish) throws IOException {
-        NodeProcess node = started(wish);
+    public static NodeProcess serving(LaunchOptions launch) throws IOException {
+        NodeProcess node = started(launch);
         node.awaitLog("Ready to accept connections");
         return node;
     }
 
     /// Starts a node and does not wait.
-    public static NodeProcess started(Wish wish) throws IOException {
-        int port = wish.port == ANY_PORT ? PeerServer.freePort() : wish.port;
+    public static NodeProcess started(LaunchOptions launch) throws IOException {
+        int port = launch.port == ANY_PORT ? PeerServer.freePort() : launch.port;
         List<String> command = new ArrayList<>();
-        if (wish.maxFileKilobytes != NO_LIMIT) {
-            command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + wish.maxFileKilobytes + "; exec \"$0\" \"$@\""));
+        if (launch.maxFileKilobytes != NO_LIMIT) {
+            command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + launch.maxFileKilobytes + "; exec \"$0\" \"$@\""));
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("@target/dist/lib/jvm.options", "-XX:TieredStopAtLevel=1"));
-        command.addAll(wish.jvmOptions);
+        command.addAll(launch.jvmOptions);
         command.addAll(BuiltNode.arguments());
-        wish.configFile.ifPresent(file -> command.add(file.toString()));
+        launch.configFile.ifPresent(file -> command.add(file.toString()));
         command.addAll(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1"));
-        command.addAll(List.of("--dir", wish.directory.toString(), "--enable-debug-command", "yes"));
-        Path setPassword = Files.createTempFile(wish.logDirectory, "set", ".password");
+        command.addAll(List.of("--dir", launch.directory.toString(), "--enable-debug-command", "yes"));
+        Path setPassword = Files.createTempFile(launch.logDirectory, "set", ".password");
         command.addAll(List.of("--replicaset-password-file", Files.writeString(setPassword, SET_PASSWORD + "\n") + ""));
         command.addAll(List.of("--io-threads", IO_THREADS));
-        command.addAll(wish.directives);
-        Path log = Files.createTempFile(wish.logDirectory, "node", ".log");
+        command.addAll(launch.directives);
+        Path log = Files.createTempFile(launch.logDirectory, "node", ".log");
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -156,7 +156,7 @@ public final class NodeProcess implements Server {
 
     public int exitCode() {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("the node did not end; its log:\n" + log());
             }
             return process.exitValue();

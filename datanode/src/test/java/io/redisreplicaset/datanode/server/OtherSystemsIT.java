@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ final class OtherSystemsIT {
 
     @Test
     void a_small_cache_evicts_and_saves_where_the_system_is_not_linux() throws IOException {
-        Wish small = Wish.in(directory, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
+        LaunchOptions small = LaunchOptions.in(directory, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
         try (NodeProcess node = NodeProcess.serving(small.withJvmOptions(NOT_LINUX));
                 Jedis client = node.client()) {
             for (int i = 0; i < 1000; i++) {
@@ -32,7 +32,7 @@ final class OtherSystemsIT {
 
     @Test
     void more_memory_than_can_be_had_is_refused_in_one_line() throws IOException {
-        Wish greedy = Wish.in(directory, "--maxmemory", "1gb");
+        LaunchOptions greedy = LaunchOptions.in(directory, "--maxmemory", "1gb");
         try (NodeProcess node = NodeProcess.started(greedy.withJvmOptions(
                 NOT_LINUX,
                 "-XX:NativeMemoryTracking=summary",
@@ -45,7 +45,7 @@ final class OtherSystemsIT {
 
     @Test
     void a_node_that_dies_of_an_error_of_the_jvm_does_not_report_success() throws IOException {
-        Wish crippled = Wish.in(directory).withJvmOptions("--limit-modules=java.base");
+        LaunchOptions crippled = LaunchOptions.in(directory).withJvmOptions("--limit-modules=java.base");
         NodeProcess node = NodeProcess.started(crippled); // not closed: close() throws on exit code 70
 
         assertThat(node.exitCode()).as(node.log()).isEqualTo(70);

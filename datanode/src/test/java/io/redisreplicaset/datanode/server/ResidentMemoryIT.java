@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 final class ResidentMemoryIT {
     @Test
-    void info_tells_what_the_system_has_given_and_not_what_the_heap_may_take(@TempDir Path directory)
+    void info_reports_the_resident_set_size_and_not_the_heap_size(@TempDir Path directory)
             throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory).withJvmOptions("-Xms1g"))) {
-            long told = Long.parseLong(node.info("used_memory_rss"));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xms1g"))) {
+            long reported = Long.parseLong(node.info("used_memory_rss"));
 
             String status = Files.readString(Path.of("/proc/" + node.pid() + "/status"));
             long kilobytes = Long.parseLong(status.replaceAll("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
-            assertThat(told).isCloseTo(kilobytes * 1024, withinPercentage(30));
+            assertThat(reported).isCloseTo(kilobytes * 1024, withinPercentage(30));
         }
     }
 }

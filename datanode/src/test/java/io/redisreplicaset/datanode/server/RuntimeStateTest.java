@@ -33,13 +33,13 @@ final class RuntimeStateTest {
     private ClientUnderTest attach() {
         ClientUnderTest replica = node.client();
         replica.send("PSYNC " + node.replicationId() + " " + (node.offset() + 1));
-        node.settle();
+        node.runUntilIdle();
         replica.receivedBytes();
         return replica;
     }
 
     private List<String> records(ClientUnderTest replica) {
-        node.pass(200);
+        node.advance(200);
         return RequestText.lines(replica.receivedBytes().getBytes(ISO_8859_1)).stream()
                 .filter(line -> line.startsWith(RECORD))
                 .map(line -> line.substring(RECORD.length()))
@@ -57,7 +57,7 @@ final class RuntimeStateTest {
     private String ask(String... words) {
         ClientUnderTest client = node.client();
         String atOnce = client.send(words);
-        node.settle();
+        node.runUntilIdle();
         return atOnce + client.received();
     }
 
@@ -107,17 +107,17 @@ final class RuntimeStateTest {
     void the_stream_stands_still_during_a_switchover() {
         node.promote(1);
         ClientUnderTest replica = attach();
-        node.order("PAUSE set-1 10000");
+        node.coordinatorCommand("PAUSE set-1 10000");
         long offset = node.offset();
         ClientUnderTest setter = node.client();
 
         assertThat(setter.send("CONFIG SET notify-keyspace-events Ex")).isEmpty();
         assertThat(ask("SCRIPT", "LOAD", "return 1")).isEmpty();
         assertThat(ask("EVAL_RO", "return 2", "0")).isEqualTo(":2");
-        node.pass(500);
+        node.advance(500);
         assertThat(node.offset()).isEqualTo(offset);
 
-        node.order("PAUSE set-1 0");
+        node.coordinatorCommand("PAUSE set-1 0");
         assertThat(setter.received()).isEqualTo("+OK");
         ask("EVAL_RO", "return 2", "0");
         assertThat(records(replica)).containsExactly("events xE,", "script-load return 1", "script-eval return 2");
@@ -134,7 +134,7 @@ final class RuntimeStateTest {
         }
         assertThat(node.offset() - offset).isBetween(100_000L, (long) ScriptSources.MAX_BYTES);
 
-        node.pass(60_000);
+        node.advance(60_000);
         ClientUnderTest replica = attach();
         ask("EVAL", "return 30" + comment, "0");
         assertThat(records(replica)).hasSize(1);
@@ -148,7 +148,7 @@ final class RuntimeStateTest {
         ClientUnderTest listener = node.client();
         listener.send("SUBSCRIBE __keyevent@0__:expired");
 
-        node.pass(2000);
+        node.advance(2000);
 
         assertThat(listener.received()).contains("session");
     }
@@ -161,14 +161,14 @@ final class RuntimeStateTest {
         receive("script-eval", writer);
         node.promote(1);
 
-        node.order("PAUSE set-1 10000");
+        node.coordinatorCommand("PAUSE set-1 10000");
         assertThat(node.ask("EVALSHA " + digest(reader) + " 0")).contains("Write commands are not allowed");
-        node.order("PAUSE set-1 0");
+        node.coordinatorCommand("PAUSE set-1 0");
         node.ask("ACL SETUSER app on nopass ~* +evalsha");
         ClientUnderTest app = node.client();
         app.send("AUTH app any");
         app.send("EVALSHA " + digest(writer) + " 0");
-        node.settle();
+        node.runUntilIdle();
         assertThat(app.received()).contains("can't run this command");
         assertThat(node.ask("EVALSHA " + digest(writer) + " 0")).isEqualTo("+OK");
     }
@@ -240,19 +240,19 @@ final class RuntimeStateTest {
     @Test
     void a_value_set_during_an_import_is_replicated_after_it() {
         node.promote(1);
-        node.order("SOURCE set-1 1 BEGIN");
+        node.coordinatorCommand("SOURCE set-1 1 BEGIN");
         ClientUnderTest replica = attach();
 
         assertThat(node.ask("CONFIG SET notify-keyspace-events Ex")).isEqualTo("+OK");
         assertThat(records(replica)).isEmpty();
 
-        node.order("SOURCE set-1 1 END");
+        node.coordinatorCommand("SOURCE set-1 1 END");
         assertThat(records(replica)).containsExactly("events xE,");
     }
 
     @Test
     void a_standalone_data_node_neither_sends_nor_applies_records() {
-        node = WiredNode.alone(directory);
+        node = WiredNode.standalone(directory);
 
         receive("events", "xE,");
         assertThat(events()).isEmpty();
@@ -270,13 +270,13 @@ final class RuntimeStateTest {
         node.ask("CONFIG SET timeout 4711 hz 10 masterauth hunter2 notify-keyspace-events Ex");
         node.ask("CONFIG SET maxmemory-policy nonsense");
         node.ask("ACL SETUSER app on >hunter2 ~secret:*");
-        assertThat(node.order("STATUS"))
+        assertThat(node.coordinatorCommand("STATUS"))
                 .contains("\"runtimeSettings\", [\"masterauth\", \"timeout\"], \"runtimeUsers\", [\"app\"]")
                 .doesNotContain("hunter2", "secret:");
 
         node.ask("CONFIG SET timeout 5");
         node.ask("CONFIG SET timeout 0");
         node.ask("ACL DELUSER app");
-        assertThat(node.order("STATUS")).contains("\"runtimeSettings\", [\"masterauth\"], \"runtimeUsers\", []");
+        assertThat(node.coordinatorCommand("STATUS")).contains("\"runtimeSettings\", [\"masterauth\"], \"runtimeUsers\", []");
     }
 }

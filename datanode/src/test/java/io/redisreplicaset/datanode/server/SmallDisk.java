@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// test is skipped.
 public final class SmallDisk implements AutoCloseable {
     private static final String SIZE = "8M";
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private final Path directory;
     private final Path image;
@@ -28,21 +28,21 @@ public final class SmallDisk implements AutoCloseable {
         Files.createDirectories(directory);
         Path image = directory.resolveSibling(directory.getFileName() + ".img");
         SmallDisk disk = new SmallDisk(directory, image);
-        boolean isMounted = ends("truncate", "-s", SIZE, image.toString())
+        boolean isMounted = succeeds("truncate", "-s", SIZE, image.toString())
                 // Reserve no blocks for root (-m 0), because the test runs as root.
-                && ends("mkfs.ext4", "-q", "-m", "0", image.toString())
-                && ends("mount", "-o", "loop", image.toString(), directory.toString());
+                && succeeds("mkfs.ext4", "-q", "-m", "0", image.toString())
+                && succeeds("mount", "-o", "loop", image.toString(), directory.toString());
         assumeTrue(isMounted, "this user may not mount a file system of its own");
         return disk;
     }
 
-    private static boolean ends(String... command) throws IOException {
+    private static boolean succeeds(String... command) throws IOException {
         try {
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
+            return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AssertionError(interrupted);
@@ -52,19 +52,19 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     private static void run(String... command) throws IOException {
-        if (!ends(command)) {
+        if (!succeeds(command)) {
             throw new AssertionError("failed: " + List.of(command));
         }
     }
 
     /// Fills the file system so that no further byte can be written.
     public void fill() throws IOException {
-        ends("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=64k", "conv=fsync");
+        succeeds("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=64k", "conv=fsync");
         // Fill the remaining space, which is too small for a 64 KiB write.
-        ends("dd", "if=/dev/zero", "of=" + directory.resolve("crumbs"), "bs=1k", "conv=fsync");
+        succeeds("dd", "if=/dev/zero", "of=" + directory.resolve("crumbs"), "bs=1k", "conv=fsync");
     }
 
-    public void makeRoom() throws IOException {
+    public void freeSpace() throws IOException {
         Files.deleteIfExists(directory.resolve("ballast"));
         Files.deleteIfExists(directory.resolve("crumbs"));
     }

@@ -4,7 +4,7 @@ import static io.redisreplicaset.datanode.server.NodeProcess.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.wire.Wire;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ final class SnapshotsOnDiskIT {
     @Test
     void sigterm_saves_and_the_next_start_has_the_data() throws IOException {
         String digest;
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", "3600 1"))) {
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"))) {
             try (Jedis client = node.client()) {
                 populate(client, 20_000, "key", 50);
                 client.select(3);
@@ -73,7 +73,7 @@ final class SnapshotsOnDiskIT {
                     .contains("DB saved on disk")
                     .contains("Redis is now ready to exit, bye bye...");
         }
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             assertThat(node.digest()).isEqualTo(digest);
             assertThat(info(client, "rdb_last_load_keys_loaded")).isEqualTo("20001");
@@ -84,7 +84,7 @@ final class SnapshotsOnDiskIT {
     @Test
     void kill_9_during_a_background_save_keeps_the_old_file() throws IOException {
         String saved;
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 100, "old", 100);
             client.save();
@@ -98,7 +98,7 @@ final class SnapshotsOnDiskIT {
             node.killAtOnce();
         }
         assertThat(temporaries()).hasSize(1);
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS))) {
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS))) {
             assertThat(node.digest()).isEqualTo(saved);
             assertThat(temporaries()).isEmpty();
             assertThat(node.log()).contains("Removed snapshots that were never finished: temp-");
@@ -106,13 +106,13 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void clients_hear_loading_until_the_data_is_there() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+    void clients_get_loading_until_the_data_is_there() throws IOException {
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 5000, "key", 50);
             client.save();
         }
-        Wish slow = Wish.in(directory, "--save", NO_SAVE_POINTS, "--key-load-delay", "10000");
+        LaunchOptions slow = LaunchOptions.in(directory, "--save", NO_SAVE_POINTS, "--key-load-delay", "10000");
         try (NodeProcess node = NodeProcess.started(slow)) {
             Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> {
                 try (Jedis client = node.client()) {
@@ -133,13 +133,13 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void a_node_that_is_told_to_stop_while_it_loads_leaves_the_file_alone() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 5000, "key", 50);
             client.save();
         }
         byte[] file = Files.readAllBytes(directory.resolve("dump.rdb"));
-        Wish slow = Wish.in(directory, "--save", "3600 1", "--key-load-delay", "10000");
+        LaunchOptions slow = LaunchOptions.in(directory, "--save", "3600 1", "--key-load-delay", "10000");
         try (NodeProcess node = NodeProcess.started(slow)) {
             node.awaitLog("Loading RDB produced by version");
             node.signal("TERM");
@@ -151,7 +151,7 @@ final class SnapshotsOnDiskIT {
     @Test
     void a_file_cut_in_half_ends_the_start_with_one_line_and_stays_as_it_is() throws IOException {
         Path file = directory.resolve("dump.rdb");
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             populate(client, 1000, "key", 50);
             client.save();
@@ -159,7 +159,7 @@ final class SnapshotsOnDiskIT {
         byte[] whole = Files.readAllBytes(file);
         byte[] half = Arrays.copyOf(whole, whole.length / 2);
         Files.write(file, half);
-        try (NodeProcess node = NodeProcess.started(Wish.in(directory))) {
+        try (NodeProcess node = NodeProcess.started(LaunchOptions.in(directory))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log().lines().filter(line -> line.contains(" # ")))
                     .singleElement()
@@ -172,8 +172,8 @@ final class SnapshotsOnDiskIT {
     }
 
     @Test
-    void a_full_disk_keeps_the_old_file_says_so_and_stops_writes() throws IOException {
-        Wish cramped = Wish.in(directory, "--save", "3600 1000000").withFilesUpToKilobytes(300);
+    void a_full_disk_keeps_the_old_file_logs_the_error_and_stops_writes() throws IOException {
+        LaunchOptions cramped = LaunchOptions.in(directory, "--save", "3600 1000000").withFilesUpToKilobytes(300);
         try (NodeProcess node = NodeProcess.serving(cramped);
                 Jedis client = node.client()) {
             client.set("small", "1");
@@ -202,11 +202,11 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void flushall_is_answered_only_when_its_snapshot_is_on_disk() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", "3600 1"));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Wire client = new Wire(node.port())) {
             for (String flush : List.of("FLUSHALL", "EVAL \"return redis.call('FLUSHALL')\" 0")) {
-                client.say("SET", "flushed", "1");
-                client.say("SAVE");
+                client.callText("SET", "flushed", "1");
+                client.callText("SAVE");
 
                 // Pipeline both commands, so that no background save can finish between them.
                 client.sendText(flush + "\r\nINFO persistence\r\n");
@@ -222,7 +222,7 @@ final class SnapshotsOnDiskIT {
     @Test
     void a_background_save_needs_no_second_heap() throws IOException {
         // 60 MB of values and a 110 MB heap: a second copy of the values, or of the RDB file, would not fit.
-        Wish tight = Wish.in(directory, "--save", NO_SAVE_POINTS)
+        LaunchOptions tight = LaunchOptions.in(directory, "--save", NO_SAVE_POINTS)
                 .withJvmOptions("-Xmx110m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError");
         try (NodeProcess node = NodeProcess.serving(tight);
                 Jedis client = node.client()) {
@@ -246,7 +246,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void shutdown_goes_on_if_it_can_not_save_and_ends_if_it_need_not() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", "3600 1"));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             client.set("a", "1");
             Files.createDirectories(directory.resolve("dump.rdb/full"));
@@ -263,7 +263,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void a_second_sigint_ends_the_last_save_and_leaves_nothing_half_written() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", "3600 1"));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             populate(client, 50, "key", 10);
             client.configSet("rdb-key-save-delay", "1000000");
@@ -279,7 +279,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void an_end_without_a_save_ends_the_one_that_goes_on() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", "3600 1"));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", "3600 1"));
                 Jedis client = node.client()) {
             populate(client, 50, "key", 10);
             client.configSet("rdb-key-save-delay", "1000000");
@@ -295,7 +295,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void a_save_inside_of_a_transaction_holds_the_whole_transaction() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             var transaction = client.multi();
             transaction.set("a", "1");
@@ -314,7 +314,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void data_goes_to_disk_and_back_under_debug_reload() throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", NO_SAVE_POINTS));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", NO_SAVE_POINTS));
                 Jedis client = node.client()) {
             client.sendCommand(() -> SafeEncoder.encode("DEBUG"), "POPULATE", "100000", "key", "100");
             String digest = node.digest();

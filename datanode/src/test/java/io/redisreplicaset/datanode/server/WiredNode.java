@@ -26,9 +26,9 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,13 +47,13 @@ public final class WiredNode {
     private static final long TICK_MILLIS = 100;
 
     /// Enough event-loop iterations to write a small snapshot to a file and read it back.
-    private static final int TURNS_TO_REST = 12;
+    private static final int ITERATIONS_UNTIL_IDLE = 12;
 
-    public final FakeUpstreams upstreams = new FakeUpstreams(this::settle);
+    public final FakeUpstreams upstreams = new FakeUpstreams(this::runUntilIdle);
     public final EngineUnderTest engine;
-    private final DiskInTurns disk = new DiskInTurns();
-    private final WalksInTurns walker = new WalksInTurns(_ -> {});
-    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
+    private final ManualDiskWorker disk = new ManualDiskWorker();
+    private final ManualSnapshotExecutor snapshotExecutor = new ManualSnapshotExecutor(_ -> {});
+    private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
     private final RealParts parts;
 
     private record RealParts(Replication replication, Snapshots snapshots, Optional<ReplicaSetMember> member) {}
@@ -61,7 +61,7 @@ public final class WiredNode {
     /// Creates a standalone node, which is not a member of a set.
     ///
     /// @param configuration lines of a `redis.conf`
-    public static WiredNode alone(Path directory, String... configuration) {
+    public static WiredNode standalone(Path directory, String... configuration) {
         return new WiredNode(directory, Optional.empty(), configuration);
     }
 
@@ -89,7 +89,7 @@ public final class WiredNode {
         parts.member().ifPresent(this::connect);
         parts.replication().start();
         parts.member().ifPresent(member -> member.boot(Optional.empty(), LoadedHistory.nothing()));
-        settle();
+        runUntilIdle();
     }
 
     private EnginePorts wire(
@@ -97,15 +97,15 @@ public final class WiredNode {
         Optional<ReplicaSetMember> member = set.map(
                 config -> new ReplicaSetMember(core, config, new InternalPassword(SET_PASSWORD, new Random(1))));
         SnapshotDisk files =
-                new SnapshotDisk(disk, ownerTasks::add, core.diagnostics().identity().runId().hashCode() & 0xffff);
+                new SnapshotDisk(disk, mainThreadTasks::add, core.diagnostics().identity().runId().hashCode() & 0xffff);
         SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
-        SnapshotScheduler walks = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), files, walker, ownerTasks::add);
+        SnapshotScheduler scheduler = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), files, snapshotExecutor, mainThreadTasks::add);
         SetMembership history = member.map(ReplicaSetMember::history).orElse(SetMembership.NONE);
         Replication replication =
-                new Replication(core, new Replication.Ports(history, upstreams, Output::new, walks, loads, files));
-        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), walks, loads, replication);
+                new Replication(core, new Replication.Ports(history, upstreams, Output::new, scheduler, loads, files));
+        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), scheduler, loads, replication);
         made.add(new RealParts(replication, snapshots, member));
-        List<EventLoopTask> all = new ArrayList<>(List.of(walks, snapshots, replication));
+        List<EventLoopTask> all = new ArrayList<>(List.of(scheduler, snapshots, replication));
         member.ifPresent(all::add);
         DataGate gate = member.isPresent() ? member.get() : DataGate.OPEN;
         return new EnginePorts(
@@ -121,7 +121,7 @@ public final class WiredNode {
     }
 
     private void connect(ReplicaSetMember member) {
-        var meta = new ReplicaSetMember.MemberDisk(_ -> {}, disk, ownerTasks::add);
+        var meta = new ReplicaSetMember.MemberDisk(_ -> {}, disk, mainThreadTasks::add);
         member.connect(new ReplicaSetMember.Ports(
                 meta,
                 parts.replication().memberReplication(),
@@ -135,28 +135,28 @@ public final class WiredNode {
     // ------------------------------------------------------------------ time
 
     /// Runs the event loop, without advancing the clock, until pending work is done.
-    public void settle() {
-        for (int i = 0; i < TURNS_TO_REST; i++) {
-            turn();
+    public void runUntilIdle() {
+        for (int i = 0; i < ITERATIONS_UNTIL_IDLE; i++) {
+            runIteration();
         }
     }
 
     /// Advances the clock, running an event-loop iteration at every tick.
-    public void pass(long millis) {
+    public void advance(long millis) {
         for (long left = millis; left > 0; left -= TICK_MILLIS) {
             engine.clock.advanceMillis(Math.min(left, TICK_MILLIS));
-            turn();
+            runIteration();
         }
-        settle();
+        runUntilIdle();
     }
 
-    private void turn() {
-        for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
+    private void runIteration() {
+        for (Runnable task = mainThreadTasks.poll(); task != null; task = mainThreadTasks.poll()) {
             task.run();
         }
         upstreams.noticeClosed();
-        engine.turn();
-        walker.run();
+        engine.runIteration();
+        snapshotExecutor.run();
         disk.run();
     }
 
@@ -177,7 +177,7 @@ public final class WiredNode {
     }
 
     /// Sends `REPLICASET` with these arguments as the coordinator and returns the reply.
-    public String order(String words) {
+    public String coordinatorCommand(String words) {
         ClientUnderTest coordinator = client();
         coordinator.send("AUTH replicaset " + SET_PASSWORD);
         return answer(coordinator, ("REPLICASET " + words).split(" ", -1));
@@ -185,7 +185,7 @@ public final class WiredNode {
 
     private String answer(ClientUnderTest client, String... words) {
         String atOnce = client.send(words);
-        settle();
+        runUntilIdle();
         return atOnce + client.received();
     }
 
@@ -196,7 +196,7 @@ public final class WiredNode {
 
     /// A field of `REPLICASET STATUS`.
     public String status(String name) {
-        return find("\"" + name + "\",? [:\"]((?<=:)-?\\d+|[^\"]*)", order("STATUS"));
+        return find("\"" + name + "\",? [:\"]((?<=:)-?\\d+|[^\"]*)", coordinatorCommand("STATUS"));
     }
 
     private static String find(String pattern, String text) {
@@ -221,8 +221,8 @@ public final class WiredNode {
     public void promote(long epoch, String... otherVoters) {
         List<String> voters = new ArrayList<>(List.of(otherVoters));
         voters.add(status("nodeId"));
-        order("FENCE set-1 " + epoch + " me");
-        assertThat(order("PROMOTE set-1 " + epoch + " me " + voters.size() + " " + String.join(" ", voters)))
+        coordinatorCommand("FENCE set-1 " + epoch + " me");
+        assertThat(coordinatorCommand("PROMOTE set-1 " + epoch + " me " + voters.size() + " " + String.join(" ", voters)))
                 .doesNotStartWith("-");
     }
 
@@ -230,13 +230,13 @@ public final class WiredNode {
     public void ackedBy(String nodeId, long epoch) {
         assertThat(parts.member().orElseThrow().history().acked(nodeId, epoch, offset()))
                 .isTrue();
-        settle();
+        runUntilIdle();
     }
 
     /// A peer answers a heartbeat that was sent just now.
     public void heartbeatFrom(String name, String nodeId, long epoch) {
         answerHeartbeat(name, nodeId, epoch);
-        settle();
+        runUntilIdle();
     }
 
     /// Delivers a replica's heartbeat reply without running the event loop, for use while a script runs.
@@ -255,7 +255,7 @@ public final class WiredNode {
     public void busyHeartbeatFrom(String name, String nodeId, String role) {
         var answer = new HeartbeatAnswer(nodeId, name, 1, role, 1, Long.MAX_VALUE, 1000, 0);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
-        settle();
+        runUntilIdle();
     }
 
     public BusyResponder responder() {
@@ -275,7 +275,7 @@ public final class WiredNode {
         }
 
         @Override
-        public void carryClients() {
+        public void handOffToNextMaster() {
             engine.engine.handOffClients();
         }
     }

@@ -77,7 +77,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_source_that_comes_back_with_a_history_that_the_set_can_never_reach_is_not_closed_again() {
+    void a_source_that_comes_back_diverged_is_not_closed_again() {
         untilFenced();
         cutover.lost("it has restarted", now);
         cutover.answered(Optional.empty(), info(new ReplicationId("b".repeat(40)), 0), now);
@@ -92,7 +92,7 @@ final class CutoverTest {
     }
 
     @Test
-    void a_fence_that_a_restart_would_end_is_told_as_such() {
+    void a_fence_that_a_restart_would_end_is_reported_as_such() {
         untilFenced();
         sourceEndsAt(20);
         holding(20);
@@ -122,7 +122,7 @@ final class CutoverTest {
     }
 
     @Test
-    void the_same_offset_of_another_history_is_not_enough() {
+    void the_same_offset_of_another_replication_id_is_not_enough() {
         untilFenced();
         sourceEndsAt(20);
         assertThat(holding(20)).isEqualTo(REWRITE);
@@ -210,7 +210,7 @@ final class CutoverTest {
     }
 
     @Test
-    void of_an_old_source_without_scripts_it_says_that_one_could_write() {
+    void of_an_old_source_without_scripts_it_warns_that_one_could_write() {
         scripts = Scripts.WOULD_PASS_FENCE;
         untilPaused();
         scripts = Scripts.OBEY_FENCE;
@@ -243,7 +243,7 @@ final class CutoverTest {
     }
 
     @Test
-    void without_a_fence_it_catches_up_and_tells_the_source_nothing() {
+    void without_a_fence_it_catches_up_and_sends_the_source_nothing() {
         cutover = new Cutover(false, 0);
         assertThat(holding(10)).isEqualTo(new Step.Ask(List.of()));
         sourceEndsAt(20);

@@ -21,7 +21,7 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void the_same_history_replaces_the_data_unless_it_is_behind() {
+    void the_same_replication_id_replaces_the_data_unless_it_is_behind() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 100), Optional.empty()))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(HELD, true, at("a", 99), Optional.empty()))
@@ -43,13 +43,13 @@ final class FullSyncPolicyTest {
     }
 
     @Test
-    void the_word_of_one_server_does_not_vouch_for_the_copy_of_another() {
+    void the_info_of_one_server_does_not_justify_a_full_sync_from_another() {
         assertThat(FullSyncPolicy.allows(HELD, true, at("c", 900), forked("b", 101)))
                 .isFalse();
     }
 
     @Test
-    void whoever_has_nothing_to_lose_takes_any_copy() {
+    void a_set_with_nothing_to_lose_accepts_any_full_sync() {
         assertThat(FullSyncPolicy.allows(HELD, false, at("b", 0), Optional.empty()))
                 .isTrue();
         assertThat(FullSyncPolicy.allows(Optional.empty(), true, at("b", 0), Optional.empty()))

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class SourceInfoTest {
-    private static SourceInfo saying(String... lines) {
+    private static SourceInfo infoWith(String... lines) {
         return SourceInfo.parse(
                 String.join("\r\n", lines) + "\r\nmaster_replid:" + "a".repeat(40) + "\r\nmaster_repl_offset:1");
     }
@@ -21,7 +21,7 @@ final class SourceInfoTest {
         "10.0.0, 1, OBEY_FENCE"
     })
     void scripts_pass_the_fence_before_redis_7(String version, int cached, Scripts wanted) {
-        assertThat(saying("redis_version:" + version, "number_of_cached_scripts:" + cached)
+        assertThat(infoWith("redis_version:" + version, "number_of_cached_scripts:" + cached)
                         .scripts())
                 .isEqualTo(wanted);
     }
@@ -34,6 +34,6 @@ final class SourceInfoTest {
         "source_stage:cut-over, false"
     })
     void only_the_fence_of_a_cut_over_counts_as_closed(String line, boolean isClosed) {
-        assertThat(saying(line).isClosed()).isEqualTo(isClosed);
+        assertThat(infoWith(line).isClosed()).isEqualTo(isClosed);
     }
 }

@@ -27,7 +27,7 @@ final class SourceLagTest {
     }
 
     @Test
-    void grows_while_the_source_is_not_heard() {
+    void grows_while_the_source_is_silent() {
         lag.recordSourcePosition(at(10), SECOND);
         lag.recordAppliedPosition(at(10));
 

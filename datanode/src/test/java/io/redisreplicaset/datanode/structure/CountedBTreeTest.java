@@ -39,18 +39,18 @@ final class CountedBTreeTest {
     /// Record references can be arbitrary integers here, because the tree never dereferences them.
     private record Entry(long number, int record, int weight) {}
 
-    private static SeekPredicate placeOf(long number, int record) {
+    private static SeekPredicate seekTo(long number, int record) {
         return (otherNumber, other) -> otherNumber != number ? otherNumber < number : other < record;
     }
 
     /// Returns a predicate that fails if the tree compares against a removed record, which may already be freed.
-    private static SeekPredicate placeAmong(Set<Integer> present, Entry entry) {
-        SeekPredicate place = placeOf(entry.number, entry.record);
+    private static SeekPredicate seekAmong(Set<Integer> present, Entry entry) {
+        SeekPredicate predicate = seekTo(entry.number, entry.record);
         return (number, other) -> {
             if (!present.contains(other)) {
                 throw new AssertionError("record " + other + " was removed");
             }
-            return place.isBefore(number, other);
+            return predicate.isBefore(number, other);
         };
     }
 
@@ -96,19 +96,19 @@ final class CountedBTreeTest {
             // Alternate 1,000 random and 1,000 consecutive records, so that whole leaves empty between full ones.
             int record = i / 1_000 % 2 == 0 ? random.nextInt(5_000) : i % 5_000;
             Entry entry = new Entry((long) record * 7919 % numbers - numbers / 2, record, 1);
-            SeekPredicate place = placeAmong(present, entry);
+            SeekPredicate predicate = seekAmong(present, entry);
             if (random.nextInt(100) >= share) {
                 if (expected.remove(entry)) {
-                    TreeCursor cursor = tree.find(place);
+                    TreeCursor cursor = tree.find(predicate);
                     assertThat(cursor.record()).as("seed %s", seed).isEqualTo(record);
                     cursor.remove();
                     present.remove(record);
                 }
             } else if (expected.add(entry)) {
                 if (random.nextBoolean()) {
-                    tree.add(place, entry.number, record, 1);
+                    tree.add(predicate, entry.number, record, 1);
                 } else {
-                    tree.find(place).insertBefore(entry.number, record, 1);
+                    tree.find(predicate).insertBefore(entry.number, record, 1);
                 }
                 present.add(record);
             }
@@ -118,7 +118,7 @@ final class CountedBTreeTest {
                 assertThat(read(tree)).as("seed %s", seed).isEqualTo(new ArrayList<>(expected));
                 int rank = 0;
                 for (Entry there : expected) {
-                    if (tree.rank(placeOf(there.number, there.record)) != rank++) {
+                    if (tree.rank(seekTo(there.number, there.record)) != rank++) {
                         throw new AssertionError("rank " + rank + " of " + there + ", seed " + seed);
                     }
                 }
@@ -132,7 +132,7 @@ final class CountedBTreeTest {
 
     @ParameterizedTest
     @EnumSource
-    void keeps_the_places_that_a_list_keeps(Memories memories) {
+    void keeps_the_positions_that_a_list_keeps(Memories memories) {
         CountedBTree tree = use(memories, true);
         List<Entry> expected = new ArrayList<>();
         for (int i = 1; i <= 20_000; i++) {
@@ -211,18 +211,18 @@ final class CountedBTreeTest {
     void a_snapshot_of_a_tree_stays_while_the_tree_goes() {
         CountedBTree tree = use(Memories.REAL, false);
         for (int i = 1; i <= 5_000; i++) {
-            tree.add(placeOf(i, i), i, i, 1);
+            tree.add(seekTo(i, i), i, i, 1);
         }
         SnapshotView view = memory.beginSnapshot(1 << 30);
         tree.removeRun(100, 4_900, record -> {});
-        tree.add(placeOf(0, 7), 0, 7, 1);
+        tree.add(seekTo(0, 7), 0, 7, 1);
 
-        TreeIterator walk = CountedBTree.iterator(view, tree.root());
-        assertThat(walk.size()).isEqualTo(5_000);
+        TreeIterator treeIterator = CountedBTree.iterator(view, tree.root());
+        assertThat(treeIterator.size()).isEqualTo(5_000);
         for (int i = 1; i <= 5_000; i++) {
-            assertThat(walk.next()).isTrue();
-            assertThat(walk.record()).isEqualTo(i);
+            assertThat(treeIterator.next()).isTrue();
+            assertThat(treeIterator.record()).isEqualTo(i);
         }
-        assertThat(walk.next()).isFalse();
+        assertThat(treeIterator.next()).isFalse();
     }
 }

@@ -98,11 +98,11 @@ final class DatabasesTest {
 
     @ParameterizedTest
     @EnumSource
-    void each_record_that_expires_knows_its_place(Memories memories) {
+    void each_record_that_expires_knows_its_position(Memories memories) {
         memory.close();
         memory = memories.reserve();
         databases = newDatabases();
-        SamplingIndex places = databases.expiring(0);
+        SamplingIndex expiryIndex = databases.expiring(0);
         List<Integer> records = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
             if (i % 5_000 == 1_000) {
@@ -112,37 +112,37 @@ final class DatabasesTest {
             }
             if (records.isEmpty() || random.nextInt(100) < (i / 5_000 % 2 == 0 ? 80 : 35)) {
                 int record = NumberedRecords.write(memory, i);
-                NumberedRecords.place(memory, record, places.add(record));
+                NumberedRecords.position(memory, record, expiryIndex.add(record));
                 records.add(record);
             } else {
                 int record = records.remove(/* index */ random.nextInt(records.size()));
-                int place = NumberedRecords.place(memory, record);
-                note(places.remove(place), place);
+                int position = NumberedRecords.position(memory, record);
+                note(expiryIndex.remove(position), position);
                 memory.free(record);
             }
-            int passed = random.nextInt(places.end() + 1);
-            if (passed < places.end()) {
-                note(places.fill(passed), passed);
+            int passed = random.nextInt(expiryIndex.end() + 1);
+            if (passed < expiryIndex.end()) {
+                note(expiryIndex.fill(passed), passed);
             }
             memory.endCommand();
             if (i % 1_000 == 0 && memory.beginCompaction(false)) {
-                places.compact();
+                expiryIndex.compact();
                 memory.endCompaction();
                 memory.endCommand();
             }
         }
 
-        assertThat(places.size()).as("seed %s", seed).isEqualTo(records.size());
+        assertThat(expiryIndex.size()).as("seed %s", seed).isEqualTo(records.size());
         for (int record : records) {
-            assertThat(places.at(NumberedRecords.place(memory, record)))
+            assertThat(expiryIndex.at(NumberedRecords.position(memory, record)))
                     .as("seed %s", seed)
                     .isEqualTo(record);
         }
     }
 
-    private void note(int moved, int place) {
+    private void note(int moved, int position) {
         if (moved != 0) {
-            NumberedRecords.place(memory, moved, place);
+            NumberedRecords.position(memory, moved, position);
         }
     }
 }

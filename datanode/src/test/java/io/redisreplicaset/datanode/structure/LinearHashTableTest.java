@@ -93,12 +93,12 @@ final class LinearHashTableTest {
                 throw new AssertionError("key " + number + " leads to " + record + ", seed " + seed);
             }
         }
-        Set<Integer> walked = new HashSet<>();
-        TableIterator walk = new TableIterator(memory, table.root());
-        for (int record = walk.next(); record != 0; record = walk.next()) {
-            walked.add(record);
+        Set<Integer> iterated = new HashSet<>();
+        TableIterator iterator = new TableIterator(memory, table.root());
+        for (int record = iterator.next(); record != 0; record = iterator.next()) {
+            iterated.add(record);
         }
-        assertThat(walked).as("seed %s", seed).isEqualTo(new HashSet<>(expected.values()));
+        assertThat(iterated).as("seed %s", seed).isEqualTo(new HashSet<>(expected.values()));
     }
 
     @ParameterizedTest
@@ -155,13 +155,13 @@ final class LinearHashTableTest {
             add(number + 3_000);
         }
 
-        Set<Integer> walked = new HashSet<>();
-        TableIterator walk = new TableIterator(view, table.root());
-        for (int record = walk.next(); record != 0; record = walk.next()) {
-            walked.add(NumberedRecords.number(view, record));
+        Set<Integer> iterated = new HashSet<>();
+        TableIterator iterator = new TableIterator(view, table.root());
+        for (int record = iterator.next(); record != 0; record = iterator.next()) {
+            iterated.add(NumberedRecords.number(view, record));
         }
-        assertThat(walk.size()).isEqualTo(3_000);
-        assertThat(walked).hasSize(3_000).allMatch(number -> number < 3_000);
+        assertThat(iterator.size()).isEqualTo(3_000);
+        assertThat(iterated).hasSize(3_000).allMatch(number -> number < 3_000);
     }
 
     @Test
@@ -197,7 +197,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void a_walk_meets_each_key_once_while_nothing_happens() {
+    void a_scan_returns_each_key_once_while_nothing_happens() {
         for (int number = 0; number < 1_000; number++) {
             add(number);
         }
@@ -210,7 +210,7 @@ final class LinearHashTableTest {
     }
 
     @RepeatedTest(30)
-    void a_walk_misses_no_key_that_stays_while_the_table_grows_and_shrinks() {
+    void a_scan_misses_no_key_that_stays_while_the_table_grows_and_shrinks() {
         int stayers = random.nextInt(1, 300);
         for (int number = 0; number < stayers; number++) {
             add(number);
@@ -236,7 +236,7 @@ final class LinearHashTableTest {
     }
 
     @Test
-    void a_walk_ends_from_any_cursor() {
+    void a_scan_ends_from_any_cursor() {
         for (int number = 0; number < 100; number++) {
             add(number);
         }

@@ -28,33 +28,33 @@ final class ListpackTest {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static List<String> read(ListpackReader packed) {
+    private static List<String> read(ListpackReader listpack) {
         List<String> elements = new ArrayList<>();
-        for (int at = packed.first(); at != 0; at = packed.next(at)) {
-            elements.add(new String(packed.bytes(at), StandardCharsets.ISO_8859_1));
+        for (int at = listpack.first(); at != 0; at = listpack.next(at)) {
+            elements.add(new String(listpack.bytes(at), StandardCharsets.ISO_8859_1));
         }
         List<String> backwards = new ArrayList<>();
-        for (int at = packed.last(); at != 0; at = packed.previous(at)) {
-            backwards.addFirst(new String(packed.bytes(at), StandardCharsets.ISO_8859_1));
+        for (int at = listpack.last(); at != 0; at = listpack.previous(at)) {
+            backwards.addFirst(new String(listpack.bytes(at), StandardCharsets.ISO_8859_1));
         }
         assertThat(backwards).isEqualTo(elements);
-        assertThat(packed.size()).isEqualTo(elements.size());
+        assertThat(listpack.size()).isEqualTo(elements.size());
         return elements;
     }
 
     @Test
     void prepending_fills_the_gap_and_another_change_closes_it() {
-        Listpack row = Listpack.createForPrepend(memory, 64);
-        row.prepend(ascii("b"), 0, 1);
+        Listpack prepended = Listpack.createForPrepend(memory, 64);
+        prepended.prepend(ascii("b"), 0, 1);
         memory.endCommand();
-        row.prepend(ascii("a"), 0, 1);
+        prepended.prepend(ascii("a"), 0, 1);
         memory.endCommand();
-        assertThat(row.gap() + row.length()).isEqualTo(64);
-        assertThat(read(new ListpackReader(memory, row.reference(), row.gap()))).containsExactly("a", "b");
+        assertThat(prepended.gap() + prepended.length()).isEqualTo(64);
+        assertThat(read(new ListpackReader(memory, prepended.reference(), prepended.gap()))).containsExactly("a", "b");
 
-        row.append(ascii("c"));
+        prepended.append(ascii("c"));
 
-        assertThat(read(new ListpackReader(memory, row.reference()))).containsExactly("a", "b", "c");
+        assertThat(read(new ListpackReader(memory, prepended.reference()))).containsExactly("a", "b", "c");
     }
 
     private String randomValue() {
@@ -71,14 +71,14 @@ final class ListpackTest {
     /// The expected bytes are the listpack inside redis-server 7.0.15's DUMP payload for the same list.
     @Test
     void is_a_listpack_byte_for_byte() {
-        Listpack packed = Listpack.create(memory);
+        Listpack listpack = Listpack.create(memory);
         for (String value : List.of("a", "1", "-1", "1000", "-40000", "5000000000", "x".repeat(70))) {
-            packed.append(ascii(value));
+            listpack.append(ascii(value));
         }
-        assertThat(HexFormat.of().formatHex(packed.toListpack()))
+        assertThat(HexFormat.of().formatHex(listpack.toListpack()))
                 .isEqualTo("6a000000" + "0700" + "816102" + "0101" + "dfff02" + "c3e802" + "f2c063ff04"
                         + "f400f2052a0100000009" + "e046" + "78".repeat(70) + "48" + "ff");
-        assertThat(read(Listpack.of(memory, packed.toListpack()))).isEqualTo(read(packed));
+        assertThat(read(Listpack.of(memory, listpack.toListpack()))).isEqualTo(read(listpack));
     }
 
     @ParameterizedTest
@@ -107,11 +107,11 @@ final class ListpackTest {
                 "-9223372036854775808"
             })
     void keeps_numbers_as_numbers(String number) {
-        Listpack packed = Listpack.create(memory);
-        packed.append(ascii(number));
-        assertThat(packed.isNumber(packed.first())).isTrue();
-        assertThat(packed.number(packed.first())).isEqualTo(Long.parseLong(number));
-        assertThat(packed.length()).isLessThan(18);
+        Listpack listpack = Listpack.create(memory);
+        listpack.append(ascii(number));
+        assertThat(listpack.isNumber(listpack.first())).isTrue();
+        assertThat(listpack.number(listpack.first())).isEqualTo(Long.parseLong(number));
+        assertThat(listpack.length()).isLessThan(18);
     }
 
     @ParameterizedTest
@@ -129,19 +129,19 @@ final class ListpackTest {
                 "99999999999999999999"
             })
     void keeps_all_else_as_it_came(String text) {
-        Listpack packed = Listpack.create(memory);
-        packed.append(ascii(text));
-        assertThat(packed.isNumber(packed.first())).isFalse();
-        assertThat(packed.bytes(packed.first())).isEqualTo(ascii(text));
+        Listpack listpack = Listpack.create(memory);
+        listpack.append(ascii(text));
+        assertThat(listpack.isNumber(listpack.first())).isFalse();
+        assertThat(listpack.bytes(listpack.first())).isEqualTo(ascii(text));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {63, 64, 125, 126, 127, 4095, 4096, 16_376, 16_377, 16_378, 16_379, 2_097_142, 2_097_146})
     void reads_long_elements_in_both_directions(int length) {
-        Listpack packed = Listpack.create(memory);
+        Listpack listpack = Listpack.create(memory);
         List<String> expected = List.of("x", "y".repeat(length), "z");
-        expected.forEach(value -> packed.append(ascii(value)));
-        assertThat(read(packed)).isEqualTo(expected);
+        expected.forEach(value -> listpack.append(ascii(value)));
+        assertThat(read(listpack)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -149,7 +149,7 @@ final class ListpackTest {
     void holds_what_a_list_holds(Memories memories) {
         memory.close();
         memory = memories.reserve();
-        Listpack packed = Listpack.create(memory);
+        Listpack listpack = Listpack.create(memory);
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 8_000; i++) {
             if (i % 1_000 == 300) {
@@ -157,38 +157,38 @@ final class ListpackTest {
             } else if (i % 1_000 == 600) {
                 memory.endSnapshot();
             }
-            packed = new Listpack(memory, packed.reference()); // reopen the listpack, as each command does
-            change(packed, expected, i / 1_000 % 2 == 0);
+            listpack = new Listpack(memory, listpack.reference()); // reopen the listpack, as each command does
+            change(listpack, expected, i / 1_000 % 2 == 0);
             memory.endCommand();
             if (i % 50 == 0) {
                 if (memory.beginCompaction(false)) {
-                    packed.compact();
+                    listpack.compact();
                     memory.endCompaction();
                     memory.endCommand();
                 }
-                assertThat(read(packed)).as("seed %s", seed).isEqualTo(expected);
+                assertThat(read(listpack)).as("seed %s", seed).isEqualTo(expected);
             }
         }
-        packed.free();
+        listpack.free();
         assertThat(memory.usedBytes()).as("seed %s", seed).isZero();
     }
 
-    private void change(Listpack packed, List<String> expected, boolean grows) {
+    private void change(Listpack listpack, List<String> expected, boolean grows) {
         int index = random.nextInt(expected.size() + 1);
-        int at = packed.at(index);
+        int at = listpack.at(index);
         assertThat(at != 0).isEqualTo(index < expected.size());
         byte[] value = ascii(randomValue());
         String text = new String(value, StandardCharsets.ISO_8859_1);
         if (at == 0 || random.nextInt(100) < (grows ? 60 : 20)) {
-            int added = packed.insertBefore(at, value, 0, value.length);
+            int added = listpack.insertBefore(at, value, 0, value.length);
             expected.add(index, text);
-            assertThat(packed.bytes(added)).isEqualTo(value);
+            assertThat(listpack.bytes(added)).isEqualTo(value);
         } else if (random.nextInt(3) == 0) {
-            packed.replace(at, value, 0, value.length);
+            listpack.replace(at, value, 0, value.length);
             expected.set(index, text);
         } else {
             int count = random.nextInt(1, 4);
-            int next = packed.remove(at, count);
+            int next = listpack.remove(at, count);
             expected.subList(index, Math.min(expected.size(), index + count)).clear();
             assertThat(next).isEqualTo(index < expected.size() ? at : 0);
         }
@@ -196,45 +196,45 @@ final class ListpackTest {
 
     @Test
     void finds_values_among_fields_alone() {
-        Listpack packed = Listpack.create(memory);
+        Listpack listpack = Listpack.create(memory);
         for (String value : List.of("name", "city", "city", "7", "7", "name")) {
-            packed.append(ascii(value));
+            listpack.append(ascii(value));
         }
-        assertThat(packed.find(ascii("city"), 0, 4, packed.first(), 1)).isEqualTo(packed.at(2));
-        assertThat(packed.find(ascii("7"), 0, 1, packed.first(), 1)).isEqualTo(packed.at(-2));
-        assertThat(packed.find(ascii("7"), 0, 1, packed.first(), 0)).isEqualTo(packed.at(3));
-        assertThat(packed.find(ascii("age"), 0, 3, packed.first(), 1)).isZero();
+        assertThat(listpack.find(ascii("city"), 0, 4, listpack.first(), 1)).isEqualTo(listpack.at(2));
+        assertThat(listpack.find(ascii("7"), 0, 1, listpack.first(), 1)).isEqualTo(listpack.at(-2));
+        assertThat(listpack.find(ascii("7"), 0, 1, listpack.first(), 0)).isEqualTo(listpack.at(3));
+        assertThat(listpack.find(ascii("age"), 0, 3, listpack.first(), 1)).isZero();
     }
 
     @Test
     void splits_joins_and_copies() {
-        Listpack packed = Listpack.create(memory);
+        Listpack listpack = Listpack.create(memory);
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             expected.add(randomValue());
-            packed.append(ascii(expected.getLast()));
+            listpack.append(ascii(expected.getLast()));
         }
-        Listpack rest = packed.split(packed.at(70));
-        assertThat(read(packed)).isEqualTo(expected.subList(0, 70));
+        Listpack rest = listpack.split(listpack.at(70));
+        assertThat(read(listpack)).isEqualTo(expected.subList(0, 70));
         assertThat(read(rest)).isEqualTo(expected.subList(70, 200));
 
-        Listpack copy = packed.copy();
-        packed.appendAll(rest);
-        assertThat(read(packed)).isEqualTo(expected);
+        Listpack copy = listpack.copy();
+        listpack.appendAll(rest);
+        assertThat(read(listpack)).isEqualTo(expected);
         assertThat(read(copy)).hasSize(70);
     }
 
     @Test
-    void counts_more_elements_than_the_header_can_tell() {
-        Listpack packed = Listpack.create(memory);
+    void counts_more_elements_than_the_header_can_store() {
+        Listpack listpack = Listpack.create(memory);
         for (int i = 0; i < 16; i++) {
-            packed.append(ascii("1"));
+            listpack.append(ascii("1"));
         }
-        while (packed.size() < 70_000) {
-            packed.appendAll(packed.copy());
+        while (listpack.size() < 70_000) {
+            listpack.appendAll(listpack.copy());
         }
-        assertThat(packed.size()).isEqualTo(131_072);
-        packed.remove(packed.first(), 131_000);
-        assertThat(packed.size()).isEqualTo(72);
+        assertThat(listpack.size()).isEqualTo(131_072);
+        listpack.remove(listpack.first(), 131_000);
+        assertThat(listpack.size()).isEqualTo(72);
     }
 }

@@ -32,13 +32,13 @@ final class NumberedRecords implements KeyLayout {
         return record;
     }
 
-    static int place(Memory memory, int record) {
+    static int position(Memory memory, int record) {
         return memory.getInt(memory.at(record));
     }
 
-    static void place(Memory memory, int record, int place) {
+    static void position(Memory memory, int record, int position) {
         memory.willWrite(memory.at(record), 4);
-        memory.putInt(memory.at(record), place);
+        memory.putInt(memory.at(record), position);
     }
 
     static int number(DataReader data, int record) {

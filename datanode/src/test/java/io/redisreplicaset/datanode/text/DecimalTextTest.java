@@ -56,7 +56,7 @@ final class DecimalTextTest {
     }
 
     @Test
-    void writes_at_a_place_and_says_where_it_ends() {
+    void writes_at_an_offset_and_returns_where_it_ends() {
         byte[] target = "xxxxxxx".getBytes(StandardCharsets.US_ASCII);
 
         int end = DecimalText.write(-123, target, 2);

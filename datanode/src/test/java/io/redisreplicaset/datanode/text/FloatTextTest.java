@@ -22,7 +22,7 @@ final class FloatTextTest {
     }
 
     @Test
-    void numbers_are_read_and_told_as_redis_does() throws IOException {
+    void numbers_are_parsed_and_formatted_as_redis_does() throws IOException {
         List<String> lines = answersOfRedis();
         assertThat(lines).hasSizeGreaterThan(200);
         for (String line : lines) {

@@ -97,7 +97,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void trusts_all_of_a_bundle_and_the_hashed_files_of_a_folder() throws IOException, ConfigException {
+    void trusts_all_of_a_bundle_and_the_hashed_files_of_a_directory() throws IOException, ConfigException {
         Pair second = Authority.in(directory, "second").own();
         Pair third = Authority.in(directory, "third").own();
         String both =
@@ -123,7 +123,7 @@ final class TlsContextTest {
     }
 
     @Test
-    void keeps_what_it_has_while_a_file_is_half_written_and_says_so_once() throws IOException, ConfigException {
+    void keeps_what_it_has_while_a_file_is_half_written_and_reports_it_once() throws IOException, ConfigException {
         TlsContext first = load();
         TlsReloader renewal = new TlsReloader(first);
         Path bundle = authority.own().certificate();

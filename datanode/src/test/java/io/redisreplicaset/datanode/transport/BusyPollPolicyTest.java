@@ -6,18 +6,18 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 final class BusyPollPolicyTest {
-    private final BusyPollPolicy lingering = new BusyPollPolicy();
+    private final BusyPollPolicy policy = new BusyPollPolicy();
 
     /// @param finds whether busy polling before the sleep with this index finds a request
     private int triesIn(int sleeps, IntPredicate finds) {
         int tries = 0;
         for (int sleep = 0; sleep < sleeps; sleep++) {
-            if (lingering.isWorthTrying()) {
+            if (policy.isWorthTrying()) {
                 tries++;
                 if (finds.test(sleep)) {
-                    lingering.recordHit();
+                    policy.recordHit();
                 } else {
-                    lingering.recordMiss();
+                    policy.recordMiss();
                 }
             }
         }
@@ -25,12 +25,12 @@ final class BusyPollPolicyTest {
     }
 
     @Test
-    void a_busy_loop_looks_each_time_though_some_looks_are_in_vain() {
+    void a_busy_loop_polls_each_time_although_some_polls_miss() {
         assertThat(triesIn(1000, sleep -> sleep % 4 != 0)).isEqualTo(1000);
     }
 
     @Test
-    void a_calm_loop_hardly_ever_looks() {
+    void an_idle_loop_rarely_polls() {
         assertThat(triesIn(6500, _ -> false)).isBetween(100, 110);
     }
 

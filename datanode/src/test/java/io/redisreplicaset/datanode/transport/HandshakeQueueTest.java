@@ -33,7 +33,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void a_place_that_is_free_goes_to_the_first_who_still_waits() {
+    void a_free_slot_goes_to_the_oldest_waiting_connection() {
         HandshakeQueue.PendingHandshake first = greeting("a");
         queue.unregister(greeting("b"));
         HandshakeQueue.PendingHandshake third = greeting("c");
@@ -57,7 +57,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void the_place_of_one_that_stalls_goes_to_the_newest_and_the_first_to_stall_is_the_first_to_go() {
+    void a_stalled_slot_goes_to_the_newest_connection_and_the_oldest_stalled_one_is_aborted() {
         HandshakeQueue.PendingHandshake first = greeting("a");
         greeting("b");
         greeting("c");
@@ -71,7 +71,7 @@ final class HandshakeQueueTest {
     }
 
     @Test
-    void those_that_stall_stay_until_somebody_needs_their_room() {
+    void stalled_handshakes_stay_until_their_slot_is_needed() {
         queue.hasStalled(greeting("a"));
         queue.hasStalled(greeting("b"));
         assertThat(events).containsExactly("a shakes", "b shakes");

@@ -17,7 +17,7 @@ final class MainThreadQueueTest {
     }
 
     @Test
-    void wakes_the_owner_once_for_a_batch() {
+    void wakes_the_main_thread_once_for_a_batch() {
         put("a");
         put("b");
 
@@ -27,7 +27,7 @@ final class MainThreadQueueTest {
     }
 
     @Test
-    void what_comes_during_a_batch_waits_for_the_next_turn() throws InterruptedException {
+    void what_comes_during_a_batch_waits_for_the_next_iteration() throws InterruptedException {
         inbox.put(() -> put("late"), 0);
 
         inbox.runBatch();

@@ -10,27 +10,27 @@ final class ReadSwitchTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ReadSwitch readSwitch = new ReadSwitch();
 
-    private void turn(boolean isOn, StopReason why) {
+    private void switchReading(boolean isOn, StopReason why) {
         readSwitch.setReading(channel, isOn, why);
     }
 
     @Test
     void a_connection_is_read_on_when_the_reason_is_gone() {
-        turn(false, StopReason.HELD_REPLIES);
+        switchReading(false, StopReason.HELD_REPLIES);
         assertThat(channel.config().isAutoRead()).isFalse();
 
-        turn(true, StopReason.HELD_REPLIES);
+        switchReading(true, StopReason.HELD_REPLIES);
 
         assertThat(channel.config().isAutoRead()).isTrue();
     }
 
     @Test
-    void nobody_opens_what_another_one_has_closed() {
-        turn(false, StopReason.HELD_REPLIES);
-        turn(false, StopReason.SENT_AHEAD);
+    void reading_stays_off_while_another_reason_remains() {
+        switchReading(false, StopReason.HELD_REPLIES);
+        switchReading(false, StopReason.SENT_AHEAD);
 
-        turn(true, StopReason.SENT_AHEAD);
-        turn(true, StopReason.LONG_SCRIPT);
+        switchReading(true, StopReason.SENT_AHEAD);
+        switchReading(true, StopReason.LONG_SCRIPT);
 
         assertThat(channel.config().isAutoRead()).isFalse();
     }

@@ -10,21 +10,21 @@ final class SharedReadBufferTest {
     private final SharedReadBuffer buffer = new SharedReadBuffer(64);
 
     @Test
-    void a_connection_that_floods_is_read_once_a_turn() {
-        assertThat(readsOfATurn(0)).isEqualTo(1);
+    void a_connection_that_floods_is_read_once_per_iteration() {
+        assertThat(readsPerIteration(0)).isEqualTo(1);
     }
 
     @Test
     void a_large_request_is_read_to_its_end() {
-        assertThat(readsOfATurn(2)).isEqualTo(3);
+        assertThat(readsPerIteration(2)).isEqualTo(3);
     }
 
     @Test
-    void an_endless_request_leaves_others_their_turn() {
-        assertThat(readsOfATurn(1000)).isEqualTo(16);
+    void an_endless_request_does_not_starve_other_connections() {
+        assertThat(readsPerIteration(1000)).isEqualTo(16);
     }
 
-    private int readsOfATurn(int withoutWholeRequest) {
+    private int readsPerIteration(int withoutWholeRequest) {
         var handle = buffer.newHandle();
         handle.reset(new EmbeddedChannel().config());
         int reads = 0;

@@ -41,12 +41,12 @@ final class SocketOptionsTest {
     }
 
     @Test
-    void with_a_tcp_keepalive_of_zero_nobody_is_probed() throws IOException {
+    void a_tcp_keepalive_of_zero_disables_probes() throws IOException {
         withKeepalive(0, socket -> assertThat(socket.isKeepAlive()).isFalse());
     }
 
     @Test
-    void the_transport_of_other_systems_is_told_the_same() throws IOException {
+    void the_nio_transport_gets_the_same_options() throws IOException {
         Settings settings = new SettingsBuilder().settings();
         settings.set(Directives.TCP_KEEPALIVE_SECONDS, 60L);
         try (SocketChannel socket = SocketChannel.open()) {

@@ -13,13 +13,13 @@ final class TlsInputBudgetTest {
     }
 
     @Test
-    void a_full_room_takes_only_what_is_small_until_something_is_released() {
-        TlsInputBudget room = new TlsInputBudget(20_000);
-        ByteBuf kept = room.join(room.join(EMPTY_BUFFER, bytes(9000)), bytes(10_000));
+    void an_exhausted_budget_admits_only_small_input_until_a_release() {
+        TlsInputBudget budget = new TlsInputBudget(20_000);
+        ByteBuf kept = budget.join(budget.join(EMPTY_BUFFER, bytes(9000)), bytes(10_000));
 
-        assertThat(room.hasRoomFor(EMPTY_BUFFER, bytes(5000))).isFalse();
-        assertThat(room.hasRoomFor(EMPTY_BUFFER, bytes(2000))).isTrue();
+        assertThat(budget.canBuffer(EMPTY_BUFFER, bytes(5000))).isFalse();
+        assertThat(budget.canBuffer(EMPTY_BUFFER, bytes(2000))).isTrue();
         kept.release();
-        assertThat(room.hasRoomFor(EMPTY_BUFFER, bytes(20_000))).isTrue();
+        assertThat(budget.canBuffer(EMPTY_BUFFER, bytes(20_000))).isTrue();
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ExpiringHashTest {
     @ParameterizedTest
     @EnumSource
-    void is_like_a_map_whose_entries_end(Memories memories) {
+    void is_like_a_map_whose_entries_expire(Memories memories) {
         assertThat(new Trial().run(memories))
                 .contains(Encoding.SHORT_HASH, Encoding.SHORT_EXPIRING_HASH, Encoding.EXPIRING_HASH);
     }
@@ -67,7 +67,7 @@ final class ExpiringHashTest {
                     fields.computeIfPresent(field, (_, kept) -> new Kept(kept.value, time));
                 }
             } else if (kind < 80) {
-                removeOver(hash, 1 + random.nextInt(5));
+                removeExpiredFields(hash, 1 + random.nextInt(5));
             } else if (kind == 80) {
                 fields.replaceAll((each, kept) -> {
                     if (!isSeen(each)) {
@@ -101,7 +101,7 @@ final class ExpiringHashTest {
                     field, new Kept(value, keepsTime ? Math.max(HashValue.NO_TTL, timeOf(field)) : HashValue.NO_TTL));
         }
 
-        private void removeOver(HashValue hash, int max) {
+        private void removeExpiredFields(HashValue hash, int max) {
             List<String> removed = new ArrayList<>();
             hash.removeExpired(max, field -> removed.add(text(field)));
 
@@ -161,12 +161,12 @@ final class ExpiringHashTest {
         }
 
         @Override
-        String shown(ElementIterator walk) {
-            return text(walk.element()) + "=" + text(walk.value()) + " until " + walk.time();
+        String shown(ElementIterator iterator) {
+            return text(iterator.element()) + "=" + text(iterator.value()) + " until " + iterator.time();
         }
 
         @Override
-        void forget() {
+        void clearModel() {
             fields.clear();
         }
     }

@@ -73,12 +73,12 @@ final class HashValueTest {
         }
 
         @Override
-        String shown(ElementIterator walk) {
-            return text(walk.element()) + "=" + text(walk.value());
+        String shown(ElementIterator iterator) {
+            return text(iterator.element()) + "=" + text(iterator.value());
         }
 
         @Override
-        void forget() {
+        void clearModel() {
             fields.clear();
         }
     }

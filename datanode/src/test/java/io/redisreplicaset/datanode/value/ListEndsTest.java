@@ -21,8 +21,8 @@ final class ListEndsTest {
     /// A 64-byte element takes 67 bytes in a listpack, so 122 elements fill 8 KiB.
     private static final byte[] ELEMENT = new byte[64];
 
-    private static final int A_ROW = 122;
-    private static final int ROW_BYTES = 8192;
+    private static final int ELEMENTS_PER_LISTPACK = 122;
+    private static final int LISTPACK_BYTES = 8192;
 
     private final Memory memory = CheckedMemory.reserve();
     private final EncodingLimits limits = new EncodingLimits();
@@ -46,51 +46,51 @@ final class ListEndsTest {
     }
 
     @Test
-    void the_outer_row_of_a_long_list_fills_without_moving() {
-        push(20 * A_ROW + 1, ELEMENT);
+    void the_outer_listpack_of_a_long_list_fills_without_moving() {
+        push(20 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
         long before = memory.usedBytes();
 
-        push(A_ROW - 1, ELEMENT);
+        push(ELEMENTS_PER_LISTPACK - 1, ELEMENT);
 
         assertThat(memory.usedBytes()).isEqualTo(before);
     }
 
     @Test
-    void a_list_of_few_rows_takes_no_room_ahead() {
-        push(3 * A_ROW + 1, ELEMENT);
+    void a_list_of_few_listpacks_preallocates_nothing() {
+        push(3 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
 
-        assertThat(memory.usedBytes()).isLessThan(3 * ROW_BYTES + 1024);
+        assertThat(memory.usedBytes()).isLessThan(3 * LISTPACK_BYTES + 1024);
     }
 
     @Test
-    void a_row_that_ends_early_gives_its_room_back() {
-        push(20 * A_ROW + 1, ELEMENT);
+    void a_listpack_that_ends_early_frees_its_preallocated_space() {
+        push(20 * ELEMENTS_PER_LISTPACK + 1, ELEMENT);
 
-        push(1, new byte[ROW_BYTES - 20]);
+        push(1, new byte[LISTPACK_BYTES - 20]);
 
-        assertThat(memory.usedBytes()).isLessThan(21 * ROW_BYTES + 1024);
+        assertThat(memory.usedBytes()).isLessThan(21 * LISTPACK_BYTES + 1024);
     }
 
     @Test
-    void room_ahead_does_not_mislead_the_estimate_of_memory() {
-        push(20 * A_ROW + 5, ELEMENT);
+    void preallocation_does_not_skew_the_memory_estimate() {
+        push(20 * ELEMENTS_PER_LISTPACK + 5, ELEMENT);
 
         assertThat(list.bytes(5)).isCloseTo(memory.usedBytes(), withinPercentage(10));
     }
 
     @Test
-    void a_snapshot_does_not_see_what_fills_the_room_later() {
-        push(20 * A_ROW + 5, ELEMENT);
+    void a_snapshot_does_not_see_later_pushes_into_preallocated_space() {
+        push(20 * ELEMENTS_PER_LISTPACK + 5, ELEMENT);
         SnapshotView snapshot = memory.beginSnapshot(1 << 20);
 
-        push(A_ROW, ValueTrial.bytes("later"));
+        push(ELEMENTS_PER_LISTPACK, ValueTrial.bytes("later"));
         list.remove(0, 1);
 
         List<byte[]> seen = new ArrayList<>();
-        for (ElementIterator walk = ElementIterator.of(snapshot, list.encoding(), list.root()); walk.next(); ) {
-            seen.add(walk.element());
+        for (ElementIterator iterator = ElementIterator.of(snapshot, list.encoding(), list.root()); iterator.next(); ) {
+            seen.add(iterator.element());
         }
-        assertThat(seen).hasSize(20 * A_ROW + 5).containsOnly(ELEMENT);
+        assertThat(seen).hasSize(20 * ELEMENTS_PER_LISTPACK + 5).containsOnly(ELEMENT);
     }
 
     @Test

@@ -17,13 +17,13 @@ final class ListValueTest {
 
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list_where_most_elements_have_a_row_of_their_own(Memories memories) {
+    void is_like_a_list_when_most_elements_have_their_own_listpack(Memories memories) {
         assertThat(new Trial(2).run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_LIST, Encoding.LIST);
     }
 
     @ParameterizedTest
     @EnumSource
-    void is_like_a_list_where_it_is_long_enough_to_take_room_ahead(Memories memories) {
+    void is_like_a_list_when_long_enough_to_preallocate(Memories memories) {
         Trial longLists = new Trial(0) {
             @Override
             ListValue create(ValueParts parts) {
@@ -139,12 +139,12 @@ final class ListValueTest {
         }
 
         @Override
-        String shown(ElementIterator walk) {
-            return text(walk.element());
+        String shown(ElementIterator iterator) {
+            return text(iterator.element());
         }
 
         @Override
-        void forget() {
+        void clearModel() {
             elements.clear();
         }
     }

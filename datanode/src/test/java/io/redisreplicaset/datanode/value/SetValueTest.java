@@ -79,12 +79,12 @@ final class SetValueTest {
         }
 
         @Override
-        String shown(ElementIterator walk) {
-            return text(walk.element());
+        String shown(ElementIterator iterator) {
+            return text(iterator.element());
         }
 
         @Override
-        void forget() {
+        void clearModel() {
             members.clear();
             changes = 0;
         }

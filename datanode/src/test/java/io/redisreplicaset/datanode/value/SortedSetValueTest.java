@@ -88,7 +88,7 @@ final class SortedSetValueTest {
             assertThat(set.score(bytes("no such member"))).isNaN();
             assertThat(set.rank(bytes("no such member"), 0, 14)).isEqualTo(-1);
             checkRanges(set, all);
-            checkPlaces(set, all);
+            checkPositions(set, all);
 
             Map<String, Double> scanned = new HashMap<>();
             long cursor = 0;
@@ -115,7 +115,7 @@ final class SortedSetValueTest {
                     .isEqualTo(expected);
         }
 
-        private void checkPlaces(SortedSetValue set, List<Entry<String, Double>> all) {
+        private void checkPositions(SortedSetValue set, List<Entry<String, Double>> all) {
             double score = plain(score());
             long below = all.stream().filter(entry -> entry.getValue() < score).count();
             long upTo = all.stream().filter(entry -> entry.getValue() <= score).count();
@@ -138,12 +138,12 @@ final class SortedSetValueTest {
         }
 
         @Override
-        String shown(ElementIterator walk) {
-            return text(walk.element()) + "=" + plain(walk.score());
+        String shown(ElementIterator iterator) {
+            return text(iterator.element()) + "=" + plain(iterator.score());
         }
 
         @Override
-        void forget() {
+        void clearModel() {
             scores.clear();
         }
     }

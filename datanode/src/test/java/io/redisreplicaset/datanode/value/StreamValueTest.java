@@ -75,16 +75,16 @@ final class StreamValueTest {
         return near == null || random.nextInt(4) == 0 ? new StreamId(random.nextLong(last.millis() + 2), 1) : near;
     }
 
-    private static List<String> read(StreamEntries walk) {
+    private static List<String> read(StreamEntries iterator) {
         List<String> read = new ArrayList<>();
-        while (walk.next()) {
+        while (iterator.next()) {
             List<String> strings = new ArrayList<>();
-            walk.forEachField((field, value) -> {
+            iterator.forEachField((field, value) -> {
                 strings.add(new String(field, StandardCharsets.US_ASCII));
                 strings.add(new String(value, StandardCharsets.US_ASCII));
             });
-            assertThat(walk.fields()).isEqualTo(strings.size() / 2);
-            read.add(walk.id() + " " + strings);
+            assertThat(iterator.fields()).isEqualTo(strings.size() / 2);
+            read.add(iterator.id() + " " + strings);
         }
         return read;
     }
@@ -297,21 +297,21 @@ final class StreamValueTest {
     // ------------------------------------------------------------------ untrusted input
 
     @Test
-    void a_row_that_is_damaged_anywhere_is_refused_or_can_be_read() {
+    void a_corrupt_stream_node_is_rejected_or_readable() {
         for (int i = 0; i < 40; i++) {
             addAny();
         }
-        StreamNode row = stream.reader().nodes().next();
-        byte[] sound = row.toListpack();
-        assertThat(StreamNode.isValid(row.base(), sound)).isTrue();
+        StreamNode streamNode = stream.reader().nodes().next();
+        byte[] sound = streamNode.toListpack();
+        assertThat(StreamNode.isValid(streamNode.base(), sound)).isTrue();
         for (int i = 0; i < 500; i++) {
             byte[] damaged = sound.clone();
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
             }
-            if (StreamNode.isValid(row.base(), damaged)) {
+            if (StreamNode.isValid(streamNode.base(), damaged)) {
                 StreamRestorer filler = new StreamRestorer(parts);
-                assertThat(filler.node(row.base(), damaged)).isTrue();
+                assertThat(filler.node(streamNode.base(), damaged)).isTrue();
                 List<String> read = read(filler.stream().reader().entries());
                 assertThat(read(filler.stream().entries(StreamId.FIRST, StreamId.LAST, true)))
                         .as("seed %s", seed)

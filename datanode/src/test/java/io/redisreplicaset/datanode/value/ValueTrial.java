@@ -25,7 +25,7 @@ abstract class ValueTrial<V extends CollectionValue> {
     final long seed = System.nanoTime();
     final SplittableRandom random = new SplittableRandom(seed);
     private final Class<V> type;
-    private final Set<Encoding> met = EnumSet.noneOf(Encoding.class);
+    private final Set<Encoding> seenEncodings = EnumSet.noneOf(Encoding.class);
     private final EncodingLimits limits = new EncodingLimits();
 
     // The value's encoding and root, as the key's record would store them.
@@ -53,9 +53,9 @@ abstract class ValueTrial<V extends CollectionValue> {
     /// Returns all elements of the model, in the format of [#shown].
     abstract List<String> expected();
 
-    abstract String shown(ElementIterator walk);
+    abstract String shown(ElementIterator iterator);
 
-    abstract void forget();
+    abstract void clearModel();
 
     /// Whether the elements have an order.
     boolean isOrdered() {
@@ -77,7 +77,7 @@ abstract class ValueTrial<V extends CollectionValue> {
                 assertFollowed(value);
                 memory.endCommand();
                 if (value.size() == 0) {
-                    dismantle(memory, value);
+                    freeValue(memory, value);
                     begin(parts);
                 }
                 if (i % 400 == 150 && open(parts).size() > 0) {
@@ -97,17 +97,17 @@ abstract class ValueTrial<V extends CollectionValue> {
                     checkAll(memory, open(parts));
                 }
                 if (i % LIFETIME == 0) {
-                    dismantle(memory, open(parts));
+                    freeValue(memory, open(parts));
                     assertThat(memory.usedBytes()).as("seed %s", seed).isZero();
                     begin(parts);
                 }
             }
         }
-        return met;
+        return seenEncodings;
     }
 
     private void begin(ValueParts parts) {
-        forget();
+        clearModel();
         limits.lists(random.nextBoolean() ? 5 : -1);
         V value = create(parts);
         encoding = value.encoding();
@@ -124,7 +124,7 @@ abstract class ValueTrial<V extends CollectionValue> {
     }
 
     private void assertFollowed(V value) {
-        met.add(encoding);
+        seenEncodings.add(encoding);
         if (value.encoding() != encoding || value.root() != root) {
             throw new AssertionError("the key's record was not told where the value is, seed " + seed);
         }
@@ -160,24 +160,24 @@ abstract class ValueTrial<V extends CollectionValue> {
         CollectionValue copy = value.copy();
         memory.endCommand();
         assertThat(contents(copy.elements())).as("the copy, seed %s", seed).isEqualTo(expected());
-        dismantle(memory, copy);
+        freeValue(memory, copy);
         assertThat(memory.usedBytes()).as("without the copy, seed %s", seed).isEqualTo(before);
         assertThat(contents(value.elements()))
                 .as("after its copy, seed %s", seed)
                 .isEqualTo(expected());
     }
 
-    private static void dismantle(Memory memory, CollectionValue value) {
+    private static void freeValue(Memory memory, CollectionValue value) {
         while (!value.freeIncrementally()) {
             memory.endCommand();
         }
         memory.endCommand();
     }
 
-    private List<String> contents(ElementIterator walk) {
+    private List<String> contents(ElementIterator iterator) {
         List<String> all = new ArrayList<>();
-        while (walk.next()) {
-            all.add(shown(walk));
+        while (iterator.next()) {
+            all.add(shown(iterator));
         }
         if (!isOrdered()) {
             all.sort(null);

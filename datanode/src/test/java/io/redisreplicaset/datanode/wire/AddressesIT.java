@@ -37,7 +37,7 @@ final class AddressesIT {
                 Jedis client = master.client()) {
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            assertThat(client.waitReplicas(1, Server.PATIENCE.toMillis() / 2)).isOne();
+            assertThat(client.waitReplicas(1, Server.TIMEOUT.toMillis() / 2)).isOne();
 
             assertThat(master.info("slave0")).startsWith("ip=" + ELSEWHERE + ",port=4711,state=online,");
             assertThat((List<?>) client.role().get(2))

@@ -22,8 +22,8 @@ final class AppendOnlyIT {
 
     private static void rewrite(Server server, String preamble) {
         try (Wire client = server.wire()) {
-            client.say("CONFIG", "SET", "aof-use-rdb-preamble", preamble);
-            assertThat(client.say("BGREWRITEAOF")).endsWith("started");
+            client.callText("CONFIG", "SET", "aof-use-rdb-preamble", preamble);
+            assertThat(client.callText("BGREWRITEAOF")).endsWith("started");
         }
         server.awaitInfo("aof_rewrite_in_progress", "0");
     }
@@ -39,7 +39,7 @@ final class AppendOnlyIT {
                     "ZINCRBY z 0.1 m",
                     "HINCRBY h f 1",
                     "XADD x * f v")) {
-                assertThat(client.say(line.split(" ", -1))).doesNotStartWith("-");
+                assertThat(client.callText(line.split(" ", -1))).doesNotStartWith("-");
             }
         }
     }
@@ -49,13 +49,13 @@ final class AppendOnlyIT {
         Process check = new ProcessBuilder("redis-check-aof", manifest.toString())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(check.waitFor()).as(said).isZero();
+        String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(check.waitFor()).as(output).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void each_program_goes_on_with_the_folder_of_the_other(String preamble) throws IOException, InterruptedException {
+    void each_server_resumes_from_the_aof_directory_of_the_other(String preamble) throws IOException, InterruptedException {
         String digest = "0".repeat(40);
         for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
             try (Server server = program.start(directory, "data", ALWAYS)) {
@@ -81,9 +81,9 @@ final class AppendOnlyIT {
             for (int life = 0; life < 2; life++) {
                 try (Server replica = Program.NODE.start(directory, "replica", following)) {
                     replica.awaitSyncedWith(master);
-                    client.say("SELECT", "2");
-                    client.say("INCR", "n");
-                    client.say("WAITAOF", "1", "1", "0");
+                    client.callText("SELECT", "2");
+                    client.callText("INCR", "n");
+                    client.callText("WAITAOF", "1", "1", "0");
                     assertThat(replica.digest()).isEqualTo(master.digest());
                     replica.killAtOnce();
                 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A member whose main thread runs a long command or an endless script. The detection timeout is 400 ms.
 final class BusyIT {
     private static final String SET = MemberSet.SET_ID;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String ENDLESS_WRITER = "redis.call('SET', 'half', 1) while true do end";
 
     /// Longer than any test: the process is killed in the middle of it.
@@ -40,11 +40,11 @@ final class BusyIT {
     Path directory = Path.of("");
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(condition);
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(condition);
     }
 
     private static Wire loggedIn(Wire wire) {
-        assertThat(wire.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
+        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
         return wire;
     }
 
@@ -75,11 +75,11 @@ final class BusyIT {
         directives.addAll(List.of("--replicaset-id", SET, "--replicaset-name", "kv-0", "--replicaset-tls", tls));
         directives.addAll(List.of("--io-threads", ioThreads));
         directives.addAll(List.of("--replicaset-detection-timeout", "400"));
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, directives.toArray(String[]::new)));
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, directives.toArray(String[]::new)));
                 Wire operator = loggedIn(connect(node, tls, authority.sockets(pair)));
                 Wire watcher = loggedIn(connect(node, tls, authority.sockets(pair)));
                 Wire client = connect(node, tls, authority.sockets(pair))) {
-            assertThat(watcher.say("REPLICASET", "WATCH")).isEqualTo("OK");
+            assertThat(watcher.callText("REPLICASET", "WATCH")).isEqualTo("OK");
 
             client.send("DEBUG", "SLEEP", "1.5");
             awaitPush(watcher, "busy", status -> status.text("busyWith").equals("command"));
@@ -88,16 +88,16 @@ final class BusyIT {
                 // The main thread sees the authenticated user, whichever thread answered AUTH.
                 assertThat(late.readText()).isEqualTo("late");
                 assertThat(client.readText()).isEqualTo("OK");
-                assertThat(lateOperator.say("ACL", "WHOAMI")).isEqualTo("replicaset");
+                assertThat(lateOperator.callText("ACL", "WHOAMI")).isEqualTo("replicaset");
             }
             awaitPush(watcher, "busy", status -> status.number("busyMs") == 0);
 
             client.send("DEBUG", "SLEEP", FOREVER);
             await(() -> status(operator).number("busyMs") > 500);
-            assertThat(operator.say("REPLICASET", "FENCE", SET, "1", "test")).startsWith("-BUSY ");
+            assertThat(operator.callText("REPLICASET", "FENCE", SET, "1", "test")).startsWith("-BUSY ");
             try (Wire lateWatcher = loggedIn(connect(node, tls, authority.sockets(pair)))) {
                 assertThat(status(lateWatcher).text("busyWith")).isEqualTo("command");
-                assertThat(lateWatcher.say("REPLICASET", "WATCH")).isEqualTo("OK");
+                assertThat(lateWatcher.callText("REPLICASET", "WATCH")).isEqualTo("OK");
                 awaitPush(lateWatcher, "alive", status -> status.number("busyMs") > 500);
             }
         }
@@ -123,12 +123,12 @@ final class BusyIT {
                     .containsOnly("OK");
 
             try (Wire watcher = set.node(2).coordinator()) {
-                assertThat(watcher.say("REPLICASET", "WATCH")).isEqualTo("OK");
+                assertThat(watcher.callText("REPLICASET", "WATCH")).isEqualTo("OK");
                 first.send("DEBUG", "SLEEP", "2.5");
                 second.send("DEBUG", "SLEEP", "2.5");
                 awaitPush(watcher, "busy", status -> status.number("busyMs") > 0);
             }
-            assertThat(writer.say("SET", "c", "1")).isEqualTo("OK");
+            assertThat(writer.callText("SET", "c", "1")).isEqualTo("OK");
 
             String transaction = "MULTI\r\nDEBUG SLEEP 2.1\r\nEVAL \"return redis.call('INCR','n')\" 0\r\nEXEC\r\n";
             assertThat(writer.sendText(transaction).readText()).isEqualTo("OK");
@@ -141,12 +141,12 @@ final class BusyIT {
 
             writer.send("DEBUG", "SLEEP", FOREVER);
             await(() -> set.node(0).number("busyMs") > 1000);
-            await(() -> heardMillis(set.node(1), "kv-0") < 400);
+            await(() -> heartbeatAgeMillis(set.node(1), "kv-0") < 400);
             assertThat(set.node(1).status("linkStatus")).isEqualTo("up");
         }
     }
 
-    private static long heardMillis(Member member, String peer) {
+    private static long heartbeatAgeMillis(Member member, String peer) {
         return member.status().rows("peers").stream()
                 .filter(row -> row.getFirst().equals(peer))
                 .mapToLong(row -> Long.parseLong(row.get(4)))
@@ -161,26 +161,26 @@ final class BusyIT {
                 Wire client = set.node(0).client()) {
             set.elect(1, 0);
             set.awaitSynced(0);
-            assertThat(client.say("SET", "kept", "1")).isEqualTo("OK");
+            assertThat(client.callText("SET", "kept", "1")).isEqualTo("OK");
 
-            assertThat(client.say("EVAL", "while true do end", "0"))
+            assertThat(client.callText("EVAL", "while true do end", "0"))
                     .startsWith("-ERR Script killed because it ran longer than replicaset-busy-timeout.");
-            assertThat(client.say("EVAL", "while true do end", "0")).startsWith("-ERR Script refused");
+            assertThat(client.callText("EVAL", "while true do end", "0")).startsWith("-ERR Script refused");
 
             client.send("EVAL", ENDLESS_WRITER, "0");
             await(() -> set.node(0).number("busyMs") > 1000);
             assertThat(set.node(0).status("busyWith")).isEqualTo("script-write");
-            set.relieve(set.node(0), 2, mostAdvancedReplica(set));
+            set.replaceMaster(set.node(0), 2, mostAdvancedReplica(set));
             set.node(0).await("busyWith", "");
-            assertThat(client.isClosedWithin(PATIENCE)).isTrue();
+            assertThat(client.isClosedWithin(TIMEOUT)).isTrue();
             assertThat(set.node(0).status("intact")).isEqualTo("1");
 
             Member master = set.node(set.node(1).status("role").equals("master") ? 1 : 2);
             set.node(0).follow(2, master);
             set.node(0).await("historyEpoch", "2");
             try (Wire reader = set.node(0).client()) {
-                assertThat(reader.say("GET", "kept")).isEqualTo("1");
-                assertThat(reader.say("EXISTS", "half")).isEqualTo("0");
+                assertThat(reader.callText("GET", "kept")).isEqualTo("1");
+                assertThat(reader.callText("EXISTS", "half")).isEqualTo("0");
             }
         }
     }
@@ -198,12 +198,12 @@ final class BusyIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = replica.client()) {
-                assertThat(client.say("CLIENT", "PAUSE", "3600000", "WRITE")).isEqualTo("OK");
-                assertThat(writer.say("SET", "a", "1")).isEqualTo("OK");
+                assertThat(client.callText("CLIENT", "PAUSE", "3600000", "WRITE")).isEqualTo("OK");
+                assertThat(writer.callText("SET", "a", "1")).isEqualTo("OK");
                 await(() -> probe(admin, "/readyz") == 503 && replica.number("stalledMs") >= 400);
                 assertThat(replica.status("stallReason")).isEqualTo("CLIENT PAUSE");
 
-                assertThat(client.say("CLIENT", "UNPAUSE")).isEqualTo("OK");
+                assertThat(client.callText("CLIENT", "UNPAUSE")).isEqualTo("OK");
                 await(() -> probe(admin, "/readyz") == 200 && replica.number("stalledMs") == 0);
 
                 client.send("DEBUG", "SLEEP", FOREVER);
@@ -221,7 +221,7 @@ final class BusyIT {
                 Wire client = set.node(0).client()) {
             Member member = set.node(0);
             set.elect(1, 0);
-            assertThat(client.say("SET", "kept", "1")).isEqualTo("OK");
+            assertThat(client.callText("SET", "kept", "1")).isEqualTo("OK");
             client.send("EVAL", script, "0");
             await(() -> member.status("busyWith").startsWith("script"));
 

@@ -43,7 +43,7 @@ import redis.clients.jedis.csc.DefaultCache;
 /// Tests unmodified Jedis and Lettuce against a data node, in RESP2 and RESP3.
 final class ClientLibrariesIT {
     /// The default client timeout of 2 s can be too short for a node that has just started.
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     @TempDir
     Path directory = Path.of("");
@@ -59,7 +59,7 @@ final class ClientLibrariesIT {
                         DefaultJedisClientConfig.builder()
                                 .protocol(protocol)
                                 .password("secret")
-                                .timeoutMillis(PATIENCE_MILLIS)
+                                .timeoutMillis(TIMEOUT_MILLIS)
                                 .clientName("a-test")
                                 .database(2)
                                 .build())) {
@@ -82,7 +82,7 @@ final class ClientLibrariesIT {
     }
 
     private static void pubSub(Jedis client, Server node, RedisProtocol protocol) {
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        Queue<String> received = new ConcurrentLinkedQueue<>();
         JedisPubSub listener = new JedisPubSub() {
             @Override
             public void onSubscribe(String channel, int count) {
@@ -91,7 +91,7 @@ final class ClientLibrariesIT {
                         DefaultJedisClientConfig.builder()
                                 .protocol(protocol)
                                 .password("secret")
-                                .timeoutMillis(PATIENCE_MILLIS)
+                                .timeoutMillis(TIMEOUT_MILLIS)
                                 .build())) {
                     publisher.publish(channel, "hello");
                 }
@@ -99,12 +99,12 @@ final class ClientLibrariesIT {
 
             @Override
             public void onMessage(String channel, String message) {
-                heard.add(channel + ":" + message);
+                received.add(channel + ":" + message);
                 unsubscribe();
             }
         };
         client.subscribe(listener, "news");
-        assertThat(heard).containsExactly("news:hello");
+        assertThat(received).containsExactly("news:hello");
     }
 
     @ParameterizedTest
@@ -140,19 +140,19 @@ final class ClientLibrariesIT {
     }
 
     private static void lettucePubSub(RedisClient client) {
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        Queue<String> received = new ConcurrentLinkedQueue<>();
         try (StatefulRedisPubSubConnection<String, String> listener = client.connectPubSub();
                 StatefulRedisConnection<String, String> publisher = client.connect()) {
             listener.addListener(new RedisPubSubAdapter<>() {
                 @Override
                 public void message(String channel, String message) {
-                    heard.add(channel + ":" + message);
+                    received.add(channel + ":" + message);
                 }
             });
             listener.sync().subscribe("news");
             publisher.sync().publish("news", "hello");
-            Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> !heard.isEmpty());
-            assertThat(heard).containsExactly("news:hello");
+            Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> !received.isEmpty());
+            assertThat(received).containsExactly("news:hello");
         }
     }
 
@@ -177,7 +177,7 @@ final class ClientLibrariesIT {
                         .hostAndPort("127.0.0.1", node.port())
                         .clientConfig(DefaultJedisClientConfig.builder()
                                 .resp3()
-                                .timeoutMillis(PATIENCE_MILLIS)
+                                .timeoutMillis(TIMEOUT_MILLIS)
                                 .build())
                         .cache(cache)
                         .build()) {

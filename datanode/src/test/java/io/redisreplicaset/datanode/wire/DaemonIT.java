@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `daemonize yes`.
 final class DaemonIT {
     @Test
-    void the_command_returns_when_the_node_listens_or_tells_why_it_does_not(@TempDir Path directory)
+    void the_command_returns_when_the_node_listens_or_reports_why_it_does_not(@TempDir Path directory)
             throws IOException {
         Path pidFile = directory.resolve("node.pid");
-        Wish wish = Wish.in(directory, "--daemonize", "yes", "--pidfile", pidFile.toString(), "--save", "");
-        try (NodeProcess first = NodeProcess.started(wish)) {
+        LaunchOptions options = LaunchOptions.in(directory, "--daemonize", "yes", "--pidfile", pidFile.toString(), "--save", "");
+        try (NodeProcess first = NodeProcess.started(options)) {
             assertThat(first.exitCode()).isZero();
             long pid = Long.parseLong(Files.readString(pidFile).strip());
-            try (NodeProcess second = NodeProcess.started(wish.atPort(first.port()))) {
+            try (NodeProcess second = NodeProcess.started(options.atPort(first.port()))) {
                 assertThat(first.info("process_id")).isEqualTo(Long.toString(pid));
                 assertThat(second.exitCode()).isOne();
                 assertThat(second.log()).contains("Address already in use");

@@ -29,7 +29,7 @@ final class FailoverIT {
                 Wire toReplica = replica.wire()) {
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            toMaster.say("SET", "key", "first");
+            toMaster.callText("SET", "key", "first");
             replica.awaitSyncedWith(master);
             scenario.play(master, replica, toMaster, toReplica);
         }
@@ -40,58 +40,58 @@ final class FailoverIT {
     @EnumSource(names = {"NODE_OF_REDIS", "REDIS_OF_NODE"})
     void the_replica_takes_over_with_every_acknowledged_write(Pairing pairing) throws IOException {
         attached(pairing, (master, replica, toMaster, toReplica) -> {
-            refusesWrongOrders(toMaster, toReplica);
+            rejectsInvalidRequests(toMaster, toReplica);
             replica.signal("STOP");
-            toMaster.say("SET", "key", "acknowledged");
+            toMaster.callText("SET", "key", "acknowledged");
 
-            assertThat(toMaster.say("FAILOVER", "TO", "127.0.0.1", "" + replica.port()))
+            assertThat(toMaster.callText("FAILOVER", "TO", "127.0.0.1", "" + replica.port()))
                     .isEqualTo("OK");
             assertThat(master.info(STATE)).isEqualTo("waiting-for-sync");
-            assertThat(toMaster.say("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.");
-            assertThat(toMaster.say("REPLICAOF", "NO", "ONE"))
+            assertThat(toMaster.callText("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.");
+            assertThat(toMaster.callText("REPLICAOF", "NO", "ONE"))
                     .isEqualTo("-ERR REPLICAOF not allowed while failing over.");
-            assertThat(toMaster.say("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while failing over");
+            assertThat(toMaster.callText("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while failing over");
             toMaster.send("SET", "key", "too late");
             replica.signal("CONT");
 
             assertThat(toMaster.readText()).startsWith("-READONLY");
             master.awaitSyncedWith(replica);
             assertThat(master.info(STATE)).isEqualTo("no-failover");
-            assertThat(toReplica.say("GETSET", "key", "new")).isEqualTo("acknowledged");
+            assertThat(toReplica.callText("GETSET", "key", "new")).isEqualTo("acknowledged");
             assertThat(replica.info("sync_full")).isEqualTo("0");
         });
     }
 
-    private static void refusesWrongOrders(Wire toMaster, Wire toReplica) {
-        assertThat(toReplica.say("FAILOVER")).isEqualTo("-ERR FAILOVER is not valid when server is a replica.");
-        assertThat(toMaster.say("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.");
-        assertThat(toMaster.say("FAILOVER", "TO", "host")).isEqualTo("-ERR syntax error");
-        assertThat(toMaster.say("FAILOVER", "TIMEOUT", "0")).isEqualTo("-ERR FAILOVER timeout must be greater than 0");
-        assertThat(toMaster.say("FAILOVER", "TO", "host", "1"))
+    private static void rejectsInvalidRequests(Wire toMaster, Wire toReplica) {
+        assertThat(toReplica.callText("FAILOVER")).isEqualTo("-ERR FAILOVER is not valid when server is a replica.");
+        assertThat(toMaster.callText("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.");
+        assertThat(toMaster.callText("FAILOVER", "TO", "host")).isEqualTo("-ERR syntax error");
+        assertThat(toMaster.callText("FAILOVER", "TIMEOUT", "0")).isEqualTo("-ERR FAILOVER timeout must be greater than 0");
+        assertThat(toMaster.callText("FAILOVER", "TO", "host", "1"))
                 .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.");
-        assertThat(toMaster.say("FAILOVER", "FORCE"))
+        assertThat(toMaster.callText("FAILOVER", "FORCE"))
                 .isEqualTo("-ERR FAILOVER with force option requires both a timeout and target HOST and IP.");
     }
 
     @Test
     void writes_go_on_after_a_timeout_an_abort_and_a_refusal() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
-            toReplica.say("ACL", "SETUSER", "default", "-psync");
+            toReplica.callText("ACL", "SETUSER", "default", "-psync");
             replica.signal("STOP");
-            toMaster.say("INCR", "count");
+            toMaster.callText("INCR", "count");
 
-            assertThat(toMaster.say("FAILOVER", "TIMEOUT", "1")).isEqualTo("OK");
-            assertThat(toMaster.say("INCR", "count")).isEqualTo("2");
+            assertThat(toMaster.callText("FAILOVER", "TIMEOUT", "1")).isEqualTo("OK");
+            assertThat(toMaster.callText("INCR", "count")).isEqualTo("2");
 
-            toMaster.say("FAILOVER", "TO", "127.0.0.1", "" + replica.port(), "TIMEOUT", "1", "FORCE");
+            toMaster.callText("FAILOVER", "TO", "127.0.0.1", "" + replica.port(), "TIMEOUT", "1", "FORCE");
             master.awaitInfo(STATE, "failover-in-progress");
-            assertThat(toMaster.say("FAILOVER", "ABORT")).isEqualTo("OK");
-            assertThat(toMaster.say("INCR", "count")).isEqualTo("3");
+            assertThat(toMaster.callText("FAILOVER", "ABORT")).isEqualTo("OK");
+            assertThat(toMaster.callText("INCR", "count")).isEqualTo("3");
 
             replica.signal("CONT");
             replica.awaitSyncedWith(master);
-            assertThat(toMaster.say("FAILOVER")).isEqualTo("OK");
-            assertThat(toMaster.say("INCR", "count")).isEqualTo("4");
+            assertThat(toMaster.callText("FAILOVER")).isEqualTo("OK");
+            assertThat(toMaster.callText("INCR", "count")).isEqualTo("4");
             assertThat(master.log()).contains("Failover target rejected psync request");
         });
     }
@@ -101,12 +101,12 @@ final class FailoverIT {
         attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
             String id = master.info("master_replid");
             long next = Long.parseLong(master.info("master_repl_offset")) + 1;
-            String lost = toReplica.say("PSYNC", id, "" + next, "FAILOVER");
+            String lost = toReplica.callText("PSYNC", id, "" + next, "FAILOVER");
 
             try (Wire again = replica.wire()) {
-                assertThat(again.say("PSYNC", id, "" + (next + 1), "FAILOVER"))
+                assertThat(again.callText("PSYNC", id, "" + (next + 1), "FAILOVER"))
                         .isEqualTo("-ERR PSYNC FAILOVER can't be sent to a master.");
-                assertThat(again.say("PSYNC", id, "" + next, "FAILOVER"))
+                assertThat(again.callText("PSYNC", id, "" + next, "FAILOVER"))
                         .isEqualTo(lost)
                         .isEqualTo("CONTINUE");
             }
@@ -118,10 +118,10 @@ final class FailoverIT {
         attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
             String id = master.info("master_replid");
             String ahead = "" + (Long.parseLong(master.info("master_repl_offset")) + 100);
-            assertThat(toReplica.say("PSYNC", id, ahead, "FAILOVER")).startsWith("FULLRESYNC");
+            assertThat(toReplica.callText("PSYNC", id, ahead, "FAILOVER")).startsWith("FULLRESYNC");
 
             try (Wire again = replica.wire()) {
-                assertThat(again.say("PSYNC", id, ahead, "FAILOVER"))
+                assertThat(again.callText("PSYNC", id, ahead, "FAILOVER"))
                         .startsWith("FULLRESYNC " + replica.info("master_replid"));
             }
         });
@@ -134,7 +134,7 @@ final class FailoverIT {
             master.awaitLog("refusing a replication cycle");
             assertThat(master.info("master_link_status")).isEqualTo("down");
 
-            toReplica.say("REPLICAOF", "NO", "ONE");
+            toReplica.callText("REPLICAOF", "NO", "ONE");
 
             master.awaitSyncedWith(replica);
             assertThat(replica.info("sync_full")).isEqualTo("0");

@@ -83,10 +83,10 @@ final class FencingIT {
 
     @Test
     void a_node_of_no_set_has_no_replicaset_commands() throws IOException {
-        try (var node = NodeProcess.serving(NodeProcess.Wish.in(directory));
+        try (var node = NodeProcess.serving(NodeProcess.LaunchOptions.in(directory));
                 Wire wire = new Wire(node.port())) {
-            assertThat(wire.say("REPLICASET", "STATUS")).isEqualTo("-ERR This node belongs to no set");
-            assertThat(wire.say("REPLICASET", "WATCH")).isEqualTo("-ERR This node belongs to no set");
+            assertThat(wire.callText("REPLICASET", "STATUS")).isEqualTo("-ERR This node belongs to no set");
+            assertThat(wire.callText("REPLICASET", "WATCH")).isEqualTo("-ERR This node belongs to no set");
         }
     }
 
@@ -98,10 +98,10 @@ final class FencingIT {
                     "-ERR This node belongs to a set: its coordinator chooses the master with REPLICASET PROMOTE"
                             + " and REPLICASET FOLLOW. Use the annotation redisreplicaset.io/switchover-to,"
                             + " or spec.source";
-            assertThat(client.say("REPLICAOF", "NO", "ONE")).isEqualTo(refusal);
-            assertThat(client.say("REPLICAOF", "127.0.0.1", "6379")).isEqualTo(refusal);
-            assertThat(client.say("SLAVEOF", "NO", "ONE")).isEqualTo(refusal);
-            assertThat(client.say("CONFIG", "SET", "replicaof", "127.0.0.1 6379"))
+            assertThat(client.callText("REPLICAOF", "NO", "ONE")).isEqualTo(refusal);
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "6379")).isEqualTo(refusal);
+            assertThat(client.callText("SLAVEOF", "NO", "ONE")).isEqualTo(refusal);
+            assertThat(client.callText("CONFIG", "SET", "replicaof", "127.0.0.1 6379"))
                     .startsWith("-ERR");
         }
     }
@@ -110,12 +110,12 @@ final class FencingIT {
     void nothing_is_written_before_a_promotion() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire client = set.node(0).client()) {
-            assertThat(client.say("SET", "key", "value")).isEqualTo(READONLY);
-            assertThat(client.say("ROLE")).doesNotContain("master");
-            assertThat(client.say("INFO", "replication")).contains("role:slave");
+            assertThat(client.callText("SET", "key", "value")).isEqualTo(READONLY);
+            assertThat(client.callText("ROLE")).doesNotContain("master");
+            assertThat(client.callText("INFO", "replication")).contains("role:slave");
             set.elect(1, 0);
-            assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
-            assertThat(client.say("INFO", "replication")).contains("role:master");
+            assertThat(client.callText("SET", "key", "value")).isEqualTo("OK");
+            assertThat(client.callText("INFO", "replication")).contains("role:master");
         }
     }
 
@@ -128,7 +128,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_fenced_master_keeps_clients_waiting_and_lets_them_go() throws IOException {
+    void a_fenced_master_parks_clients_and_then_closes_them() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -136,9 +136,9 @@ final class FencingIT {
                     Wire writer = set.node(0).client();
                     Wire reader = set.node(0).client();
                     Wire transaction = set.node(0).client()) {
-                idle.say("SET", "key", "value");
-                transaction.say("MULTI");
-                transaction.say("GET", "key");
+                idle.callText("SET", "key", "value");
+                transaction.callText("MULTI");
+                transaction.callText("GET", "key");
                 long began = System.nanoTime();
                 set.node(0).fence(2, COORDINATOR);
                 var written = answerOf(writer.send("SET", "key", "other"));
@@ -157,8 +157,8 @@ final class FencingIT {
             assertThat(set.node(0).status("role")).isEqualTo("fenced");
             assertThat(set.node(0).status("epoch")).isEqualTo("1");
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("SET", "key", "other")).isEqualTo(READONLY);
-                assertThat(client.say("INFO", "replication")).contains("role:slave");
+                assertThat(client.callText("SET", "key", "other")).isEqualTo(READONLY);
+                assertThat(client.callText("INFO", "replication")).contains("role:slave");
             }
         }
     }
@@ -188,10 +188,10 @@ final class FencingIT {
             set.awaitSynced(0);
             long offset = set.node(2).fence(2, COORDINATOR).number("offset");
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "key", "value");
+                client.callText("SET", "key", "value");
                 // WAIT counts the unfenced replica as soon as it acknowledges.
-                assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
-                assertThat(client.say("WAIT", "2", "300")).isEqualTo("1");
+                assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+                assertThat(client.callText("WAIT", "2", "300")).isEqualTo("1");
             }
             assertThat(set.node(2).number("offset")).isEqualTo(offset);
             assertThat(set.node(2).status("linkStatus")).isEqualTo("none");
@@ -199,7 +199,7 @@ final class FencingIT {
     }
 
     @Test
-    void a_master_that_hears_of_a_later_epoch_closes_by_itself() throws IOException {
+    void a_master_that_learns_of_a_later_epoch_fences_itself() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -208,7 +208,7 @@ final class FencingIT {
             set.node(2).fence(2, COORDINATOR);
             set.node(0).await("role", "fenced");
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("SET", "key", "value")).isEqualTo(READONLY);
+                assertThat(client.callText("SET", "key", "value")).isEqualTo(READONLY);
             }
         }
     }
@@ -219,8 +219,8 @@ final class FencingIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "key", "value");
-                client.say("WAIT", "2", "5000");
+                client.callText("SET", "key", "value");
+                client.callText("WAIT", "2", "5000");
             }
             set.node(1).process().signal("TERM");
             assertThat(set.node(1).process().exitCode()).isZero();
@@ -228,21 +228,21 @@ final class FencingIT {
             assertThat(set.node(1).status("intact")).isEqualTo("1");
             set.node(1).await("synced", "1");
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("INFO", "stats")).contains("sync_full:2", "sync_partial_ok:1");
-                client.say("SET", "key", "other");
-                assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("INFO", "stats")).contains("sync_full:2", "sync_partial_ok:1");
+                client.callText("SET", "key", "other");
+                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
             }
             set.node(2).process().killAtOnce();
             set.node(2).startAgain();
             // The killed replica saved nothing, so it is not intact until it has caught up with the master.
-            set.introduce();
+            set.updatePeers();
             set.node(2).await("synced", "1");
             set.node(2).await("intact", "1");
         }
     }
 
     @Test
-    void a_master_that_is_to_end_answers_its_fencing_first() throws IOException {
+    void a_master_that_is_shutting_down_still_answers_fence() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);

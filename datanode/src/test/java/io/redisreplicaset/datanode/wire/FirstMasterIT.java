@@ -28,36 +28,36 @@ final class FirstMasterIT {
             assertThat(set.node(0).status("role")).isEqualTo("master");
             set.node(0).await("writesOpen", "1");
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
-                assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("SET", "key", "value")).isEqualTo("OK");
+                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
             }
             for (Member replica : List.of(set.node(1), set.node(2))) {
                 replica.await("offset", set.node(0).status("offset"));
                 assertThat(replica.status("historyEpoch")).isEqualTo("1");
                 assertThat(replica.status("rootEpoch")).isEqualTo("1");
                 try (Wire client = replica.client()) {
-                    assertThat(client.say("GET", "key")).isEqualTo("value");
+                    assertThat(client.callText("GET", "key")).isEqualTo("value");
                 }
             }
         }
     }
 
     @Test
-    void the_master_changes_and_nobody_needs_a_whole_copy() throws IOException {
+    void the_master_changes_without_a_full_sync() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "before", "1");
-                client.say("WAIT", "2", "5000");
+                client.callText("SET", "before", "1");
+                client.callText("WAIT", "2", "5000");
             }
             set.elect(2, 1);
             set.awaitSynced(1);
             try (Wire client = set.node(1).client()) {
-                assertThat(client.say("GET", "before")).isEqualTo("1");
-                assertThat(client.say("SET", "after", "2")).isEqualTo("OK");
-                assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
-                assertThat(client.say("INFO", "stats")).contains("sync_full:0", "sync_partial_ok:2");
+                assertThat(client.callText("GET", "before")).isEqualTo("1");
+                assertThat(client.callText("SET", "after", "2")).isEqualTo("OK");
+                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("INFO", "stats")).contains("sync_full:0", "sync_partial_ok:2");
             }
         }
     }

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.server.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +50,8 @@ final class FullDiskIT {
         set.elect(1, 0);
         set.awaitSynced(0);
         try (Wire client = set.node(0).client()) {
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "2", "10000")).isEqualTo("2");
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "2", "10000")).isEqualTo("2");
         }
         return set;
     }
@@ -63,8 +63,8 @@ final class FullDiskIT {
         set.node(2).follow(2, set.node(1));
         set.node(1).await("committedEpoch", "2");
         try (Wire client = set.node(1).client()) {
-            assertThat(client.say("GET", "key")).isEqualTo("value");
-            assertThat(client.say("SET", "key", "other")).isEqualTo("OK");
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
+            assertThat(client.callText("SET", "key", "other")).isEqualTo("OK");
         }
     }
 
@@ -136,7 +136,7 @@ final class FullDiskIT {
             coordinator.send("REPLICASET", "FENCE", MemberSet.SET_ID, "2", COORDINATOR);
 
             assertThat(coordinator.poll(Duration.ofMillis(500))).isEmpty();
-            assertThat(client.say("GET", "key")).isEqualTo("value");
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
             assertThat(set.node(1).status("promisedEpoch")).isEqualTo("1");
             assertThat(set.node(1).status("linkStatus")).isEqualTo("none");
             assertThat(coordinator.readText())
@@ -169,11 +169,11 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_new_disk_without_room_is_named_at_the_start() throws IOException {
+    void a_full_new_disk_is_reported_at_startup() throws IOException {
         disk("kv").fill();
 
         try (NodeProcess node = NodeProcess.started(
-                Wish.in(directory.resolve("kv"), "--replicaset-id", MemberSet.SET_ID, "--replicaset-name", "kv")
+                LaunchOptions.in(directory.resolve("kv"), "--replicaset-id", MemberSet.SET_ID, "--replicaset-name", "kv")
                         .loggingTo(directory))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
@@ -184,18 +184,18 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_node_starts_without_room_for_its_pid_file_and_leaves_no_half_configuration() throws IOException {
+    void a_node_starts_without_space_for_its_pid_file_and_leaves_no_partial_config() throws IOException {
         SmallDisk disk = disk("kv");
         Path own = directory.resolve("kv");
         Path config = Files.writeString(own.resolve("redis.conf"), "save \"\"\n");
         disk.fill();
 
-        try (NodeProcess node = NodeProcess.serving(Wish.in(own, "--pidfile", own + "/node.pid")
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(own, "--pidfile", own + "/node.pid")
                         .withConfigFile(config)
                         .loggingTo(directory));
                 Wire client = new Wire(node.port())) {
             assertThat(node.log()).contains("Can't write the pid file " + own + "/node.pid: No space left on device");
-            assertThat(client.say("CONFIG", "REWRITE"))
+            assertThat(client.callText("CONFIG", "REWRITE"))
                     .isEqualTo("-ERR Rewriting config file: " + config + ": No space left on device");
         }
         assertThat(config).hasContent("save \"\"");
@@ -203,22 +203,22 @@ final class FullDiskIT {
     }
 
     @Test
-    void a_log_goes_on_when_there_is_room_again() throws IOException {
+    void logging_resumes_when_disk_space_is_freed() throws IOException {
         SmallDisk disk = disk("kv");
         Path log = directory.resolve("kv/node.log");
         try (NodeProcess node = NodeProcess.started(
-                Wish.in(directory.resolve("kv"), "--logfile", log.toString()).loggingTo(directory))) {
+                LaunchOptions.in(directory.resolve("kv"), "--logfile", log.toString()).loggingTo(directory))) {
             Awaitility.await()
                     .until(() -> Files.exists(log) && Files.readString(log).contains("Ready to accept"));
             try (Wire client = new Wire(node.port())) {
                 disk.fill();
                 // Log enough to also fill the last allocated block of the log file.
                 for (int i = 0; i < 100; i++) {
-                    assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR");
-                    client.say("DEBUG", "RELOAD");
+                    assertThat(client.callText("CONFIG", "REWRITE")).startsWith("-ERR");
+                    client.callText("DEBUG", "RELOAD");
                 }
-                disk.makeRoom();
-                client.say("SAVE");
+                disk.freeSpace();
+                client.callText("SAVE");
             }
             assertThat(Files.readString(log)).endsWith("DB saved on disk\n");
         }
@@ -230,16 +230,16 @@ final class FullDiskIT {
                 Wire client = set.node(0).client()) {
             assertThat(set.node(0).status("diskError")).isEmpty();
             disks.getFirst().fill();
-            client.say("SET", "large", "x".repeat(100_000));
+            client.callText("SET", "large", "x".repeat(100_000));
 
             set.node(0).await("diskError", "No space left on device");
             set.node(0).await("canPromise", "1");
             assertThat(set.node(0).status("diskError")).isEqualTo("No space left on device");
-            assertThat(client.say("SET", "key", "other")).startsWith("-MISCONF");
+            assertThat(client.callText("SET", "key", "other")).startsWith("-MISCONF");
 
-            disks.getFirst().makeRoom();
+            disks.getFirst().freeSpace();
             set.node(0).await("diskError", "");
-            assertThat(client.say("SET", "key", "other")).isEqualTo("OK");
+            assertThat(client.callText("SET", "key", "other")).isEqualTo("OK");
         }
     }
 }

@@ -94,7 +94,7 @@ final class FullSyncIT {
 
     /// Each of the three links pairs Redis and data nodes differently. All must reach the same offset and data.
     @Test
-    void a_chain_carries_one_history() throws IOException {
+    void a_chain_shares_one_replication_stream() throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis");
                 Server node = Program.NODE.start(directory, "node");
                 Server second = Program.NODE.start(directory, "second");
@@ -118,7 +118,7 @@ final class FullSyncIT {
     }
 
     @Test
-    void a_chain_below_one_of_ours_carries_one_history() throws IOException {
+    void a_chain_below_a_data_node_shares_one_replication_stream() throws IOException {
         try (Server top = Program.NODE.start(directory, "top");
                 Server redis = Program.REDIS.start(directory, "redis");
                 Server last = Program.NODE.start(directory, "last")) {
@@ -136,7 +136,7 @@ final class FullSyncIT {
     /// An intermediate replica is sending a full sync downstream when a full sync from a new master replaces its data.
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void a_copy_of_data_that_is_gone_goes_to_nobody(String diskless) throws IOException {
+    void a_full_sync_of_replaced_data_is_aborted(String diskless) throws IOException {
         try (Server first = Program.REDIS.start(directory, "first");
                 Server second = Program.REDIS.start(directory, "second");
                 Server relay = Program.NODE.start(directory, "relay", "--repl-diskless-sync", diskless);
@@ -164,26 +164,26 @@ final class FullSyncIT {
     }
 
     @Test
-    void a_copy_waits_for_the_end_of_a_script_that_reads_the_old_data() throws IOException {
+    void a_full_sync_waits_for_a_script_that_reads_the_old_data() throws IOException {
         try (Server master = Program.REDIS.start(directory, "master", "--repl-diskless-sync-delay", "3600");
                 Server replica = Program.NODE.start(
                         directory, "replica", "--repl-diskless-load", "swapdb", "--busy-reply-threshold", "1");
                 Wire toMaster = master.wire();
                 Wire script = replica.wire();
                 Wire other = replica.wire()) {
-            script.say("SET", "old", "value");
+            script.callText("SET", "old", "value");
             replica.follow(master);
             master.awaitInfo("connected_slaves", "1");
             script.send("EVAL", "while redis.call('get', 'old') do end return 'gone'", "0");
             Awaitility.await()
-                    .atMost(Server.PATIENCE)
-                    .until(() -> other.say("PING").startsWith("-BUSY"));
+                    .atMost(Server.TIMEOUT)
+                    .until(() -> other.callText("PING").startsWith("-BUSY"));
 
-            toMaster.say("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            toMaster.callText("CONFIG", "SET", "repl-diskless-sync-delay", "0");
             master.awaitLog("Background RDB transfer terminated with success");
 
-            assertThat(other.say("PING")).startsWith("-BUSY");
-            assertThat(other.say("SCRIPT", "KILL")).isEqualTo("OK");
+            assertThat(other.callText("PING")).startsWith("-BUSY");
+            assertThat(other.callText("SCRIPT", "KILL")).isEqualTo("OK");
             assertThat(script.readText()).contains("killed");
             replica.awaitSyncedWith(master);
         }

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// After a partition or a power-off, a data node replaces its half-open connections without waiting for the kernel or
 /// for `repl-timeout`.
 final class HealedPartitionIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int CONNECTED = 3;
-    private static final int HEARD_MILLIS = 4;
+    private static final int HEARTBEAT_AGE_MILLIS = 4;
 
     @TempDir
     private Path directory = Path.of("");
@@ -40,7 +40,7 @@ final class HealedPartitionIT {
         assertThat(replica.command("FOLLOW", SET_ID, "1", "127.0.0.1", network.port()))
                 .startsWith("+");
         set.awaitSynced(0);
-        await().atMost(PATIENCE).until(() -> ofMaster(CONNECTED) == 1);
+        await().atMost(TIMEOUT).until(() -> ofMaster(CONNECTED) == 1);
     }
 
     @AfterEach
@@ -53,17 +53,17 @@ final class HealedPartitionIT {
     void heartbeats_and_replication_resume_on_new_connections() {
         network.partition();
         try (Wire client = master.client()) {
-            assertThat(client.say("SET", "written", "during the partition")).isEqualTo("OK");
+            assertThat(client.callText("SET", "written", "during the partition")).isEqualTo("OK");
         }
-        await("the heartbeat connection is closed").atMost(PATIENCE).until(() -> ofMaster(CONNECTED) == 0);
-        assertThat(ofMaster(HEARD_MILLIS)).isPositive();
+        await("the heartbeat connection is closed").atMost(TIMEOUT).until(() -> ofMaster(CONNECTED) == 0);
+        assertThat(ofMaster(HEARTBEAT_AGE_MILLIS)).isPositive();
 
         network.heal();
 
-        await("the master is heard again").atMost(PATIENCE).until(() -> ofMaster(CONNECTED) == 1);
+        await("the master is heard again").atMost(TIMEOUT).until(() -> ofMaster(CONNECTED) == 1);
         replica.await("offset", master.status("offset"));
         try (Wire client = replica.client()) {
-            assertThat(client.say("GET", "written")).isEqualTo("during the partition");
+            assertThat(client.callText("GET", "written")).isEqualTo("during the partition");
         }
     }
 

@@ -34,15 +34,15 @@ final class HostileUpstreamIT {
     }
 
     /// A fake upstream that runs a script on each accepted connection.
-    private static final class Impostor implements AutoCloseable {
+    private static final class FakeUpstream implements AutoCloseable {
         private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        final AtomicInteger visits = new AtomicInteger();
+        final AtomicInteger connections = new AtomicInteger();
 
-        Impostor(Script script) throws IOException {
+        FakeUpstream(Script script) throws IOException {
             Thread.ofVirtual().start(() -> {
                 while (!listener.isClosed()) {
                     try (Socket socket = listener.accept()) {
-                        visits.incrementAndGet();
+                        connections.incrementAndGet();
                         socket.setSoTimeout(5000);
                         script.play(socket, socket.getOutputStream());
                     } catch (IOException over) {
@@ -66,11 +66,11 @@ final class HostileUpstreamIT {
     private static RequestCounter handshake(Socket socket, OutputStream out, String verdict) throws IOException {
         RequestCounter requests = new RequestCounter(socket);
         requests.await(1);
-        say(out, "+PONG\r\n");
+        sendText(out, "+PONG\r\n");
         requests.await(2);
-        say(out, "+OK\r\n+OK\r\n");
+        sendText(out, "+OK\r\n+OK\r\n");
         requests.await(1);
-        say(out, verdict);
+        sendText(out, verdict);
         return requests;
     }
 
@@ -98,7 +98,7 @@ final class HostileUpstreamIT {
                 if (read < 0) {
                     throw new IOException("gone");
                 }
-                parser.feed(buffer, 0, withoutSignsOfLife(buffer, read));
+                parser.feed(buffer, 0, stripKeepalives(buffer, read));
                 next = parser.next();
             }
         }
@@ -106,7 +106,7 @@ final class HostileUpstreamIT {
         /// Removes the keepalive newlines that a busy replica sends, because they are not requests.
         ///
         /// @return the number of remaining bytes, at the start of the buffer
-        private int withoutSignsOfLife(byte[] buffer, int count) {
+        private int stripKeepalives(byte[] buffer, int count) {
             int kept = 0;
             for (int i = 0; i < count; i++) {
                 if (buffer[i] != '\n' || last == '\r') {
@@ -118,24 +118,24 @@ final class HostileUpstreamIT {
         }
     }
 
-    private static void say(OutputStream out, String text) throws IOException {
+    private static void sendText(OutputStream out, String text) throws IOException {
         out.write(text.getBytes(StandardCharsets.ISO_8859_1));
         out.flush();
     }
 
     /// Asserts that a replica of the fake upstream logs the given error, keeps its own key and reconnects.
-    private void refuses(String complaint, Script script) throws IOException {
-        try (Impostor impostor = new Impostor(script);
+    private void refuses(String expectedError, Script script) throws IOException {
+        try (FakeUpstream fakeUpstream = new FakeUpstream(script);
                 Server node = Program.NODE.start(directory, "node");
                 Jedis client = node.client()) {
             client.set("mine", "value");
-            client.replicaof("127.0.0.1", impostor.port());
-            node.awaitLog(complaint);
-            Awaitility.await("it tries again").atMost(Server.PATIENCE).until(() -> impostor.visits.get() >= 3);
+            client.replicaof("127.0.0.1", fakeUpstream.port());
+            node.awaitLog(expectedError);
+            Awaitility.await("it tries again").atMost(Server.TIMEOUT).until(() -> fakeUpstream.connections.get() >= 3);
             // At most one line per connection attempt, so that the log stays readable.
             long lines =
-                    node.log().lines().filter(line -> line.contains(complaint)).count();
-            assertThat(lines).isBetween(1L, (long) impostor.visits.get());
+                    node.log().lines().filter(line -> line.contains(expectedError)).count();
+            assertThat(lines).isBetween(1L, (long) fakeUpstream.connections.get());
             assertThat(client.get("mine")).isEqualTo("value");
             assertThat(node.info("master_link_status")).isEqualTo("down");
             client.replicaofNoOne();
@@ -147,7 +147,7 @@ final class HostileUpstreamIT {
     void garbage_instead_of_a_greeting() throws IOException {
         refuses(
                 "MASTER answered PING with 'HTTP/1.1 400 Bad Request'",
-                (_, out) -> say(out, "HTTP/1.1 400 Bad Request\r\n\r\n"));
+                (_, out) -> sendText(out, "HTTP/1.1 400 Bad Request\r\n\r\n"));
     }
 
     @Test
@@ -160,7 +160,7 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void a_malformed_promise() throws IOException {
+    void a_malformed_fullresync_reply() throws IOException {
         refuses(
                 "expected '+FULLRESYNC <id> <offset>' from MASTER, got '+FULLRESYNC abc 1'",
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC abc 1\r\n"));
@@ -188,7 +188,7 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void a_continuation_that_nobody_asked_for() throws IOException {
+    void an_unrequested_partial_sync() throws IOException {
         refuses(
                 "MASTER answered a full sync request with a partial sync: +CONTINUE " + ID,
                 (socket, out) -> handshake(socket, out, "+CONTINUE " + ID + "\r\n"));
@@ -202,22 +202,22 @@ final class HostileUpstreamIT {
     /// An empty snapshot in the format of Redis 7.0, without a checksum.
     private static final String EMPTY_SNAPSHOT = "REDIS0010\u00ff" + "\0".repeat(8);
 
-    private void breaksOff(String complaint, String stream) throws IOException {
+    private void breaksOff(String expectedError, String stream) throws IOException {
         AtomicInteger plays = new AtomicInteger();
         String snapshot = "+FULLRESYNC " + ID + " 1\r\n$" + EMPTY_SNAPSHOT.length() + "\r\n" + EMPTY_SNAPSHOT;
-        try (Impostor impostor = new Impostor((socket, out) -> {
+        try (FakeUpstream fakeUpstream = new FakeUpstream((socket, out) -> {
                     if (plays.getAndIncrement() > 0) {
                         handshake(socket, out, "-NOMASTERLINK not now\r\n");
                         return;
                     }
                     // Wait for the replica to acknowledge the snapshot, then send the replication stream.
                     handshake(socket, out, snapshot).await(1);
-                    say(out, stream);
+                    sendText(out, stream);
                 });
                 Server node = Program.NODE.start(directory, "node");
                 Jedis client = node.client()) {
-            client.replicaof("127.0.0.1", impostor.port());
-            node.awaitLog(complaint);
+            client.replicaof("127.0.0.1", fakeUpstream.port());
+            node.awaitLog(expectedError);
             assertThat(client.get("key")).isEqualTo("value");
             assertThat(node.isAlive()).isTrue();
         }
@@ -250,18 +250,18 @@ final class HostileUpstreamIT {
     }
 
     @Test
-    void what_a_redis_before_7_tells_of_its_scripts_is_no_error() throws IOException {
+    void script_commands_replicated_by_redis_before_7_are_no_error() throws IOException {
         String scripts = "*3\r\n$6\r\nSCRIPT\r\n$4\r\nLOAD\r\n$8\r\nreturn 1\r\n*2\r\n$6\r\nSCRIPT\r\n$5\r\nFLUSH\r\n";
         String snapshot = "+FULLRESYNC " + ID + " 1\r\n$" + EMPTY_SNAPSHOT.length() + "\r\n" + EMPTY_SNAPSHOT;
-        try (Impostor impostor = new Impostor((socket, out) -> {
+        try (FakeUpstream fakeUpstream = new FakeUpstream((socket, out) -> {
                     RequestCounter requests = handshake(socket, out, snapshot);
                     requests.await(1);
-                    say(out, scripts + SET);
+                    sendText(out, scripts + SET);
                     requests.await(Integer.MAX_VALUE);
                 });
                 Server node = Program.NODE.start(directory, "node");
                 Jedis client = node.client()) {
-            client.replicaof("127.0.0.1", impostor.port());
+            client.replicaof("127.0.0.1", fakeUpstream.port());
 
             Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> client.exists("key"));
             assertThat(client.info("stats")).contains("unexpected_error_replies:0");
@@ -275,19 +275,19 @@ final class HostileUpstreamIT {
 
     @ParameterizedTest
     @CsvSource({"appendonly, yes, false", "appendonly, yes, true", "save, 3600 1, false", "save, 3600 1, true"})
-    void a_failed_copy_leaves_the_files_alone_unless_the_node_is_promoted(
+    void a_failed_full_sync_keeps_the_files_unless_the_node_is_promoted(
             String directive, String value, boolean isPromoted) throws IOException {
         // This RDB has a duplicate key: it passes the first check and fails after the old data has been flushed.
         String copy = "REDIS0009\376\0" + "\0\1k\1v".repeat(2) + "\377" + "\0".repeat(8);
         Script script =
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 0\r\n$" + copy.length() + "\r\n" + copy)
                         .await(1);
-        try (Impostor impostor = new Impostor(script);
+        try (FakeUpstream fakeUpstream = new FakeUpstream(script);
                 Server node = Program.NODE.start(directory, "node", "--" + directive, value);
                 Jedis client = node.client()) {
             client.set("mine", "value");
             client.save();
-            client.replicaof("127.0.0.1", impostor.port());
+            client.replicaof("127.0.0.1", fakeUpstream.port());
             node.awaitLog("Replication failed repeatedly");
             if (isPromoted) {
                 client.replicaofNoOne();

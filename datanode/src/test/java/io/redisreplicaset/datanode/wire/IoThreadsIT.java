@@ -52,14 +52,14 @@ final class IoThreadsIT {
                 Wire other = node.wire()) {
             try (Wire leaving = node.wire()) {
                 leaving.sendText("EVAL \"return 1\" 0\r\nINCR once\r\n" + ENDLESS);
-                Awaitility.await().until(() -> other.say("PING").contains("BUSY"));
+                Awaitility.await().until(() -> other.callText("PING").contains("BUSY"));
                 leaving.sendText("PING\r\n");
             }
-            other.say("PING");
-            other.say("SCRIPT", "KILL");
+            other.callText("PING");
+            other.callText("SCRIPT", "KILL");
 
-            Awaitility.await().until(() -> other.say("PING").equals("PONG"));
-            assertThat(other.say("GET", "once")).isEqualTo("1");
+            Awaitility.await().until(() -> other.callText("PING").equals("PONG"));
+            assertThat(other.callText("GET", "once")).isEqualTo("1");
         }
     }
 }

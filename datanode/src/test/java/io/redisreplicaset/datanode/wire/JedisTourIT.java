@@ -59,7 +59,7 @@ import redis.clients.jedis.resps.Tuple;
 @Tag("smoke")
 final class JedisTourIT {
     /// Long enough for a node that has just started on a busy machine.
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private static Server node;
 
@@ -72,7 +72,7 @@ final class JedisTourIT {
                 .hostAndPort("127.0.0.1", node.port())
                 .clientConfig(DefaultJedisClientConfig.builder()
                         .protocol(protocol)
-                        .timeoutMillis(PATIENCE_MILLIS)
+                        .timeoutMillis(TIMEOUT_MILLIS)
                         .build())
                 .build();
     }
@@ -171,7 +171,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void places_and_cardinalities() {
+    void geo_and_hyperloglog() {
         client.geoadd("places", 13.361389, 38.115556, "Palermo");
         client.geoadd("places", 15.087269, 37.502669, "Catania");
         assertThat(client.geodist("places", "Palermo", "Catania", GeoUnit.KM)).isEqualTo(166.2742);
@@ -237,7 +237,7 @@ final class JedisTourIT {
 
     @Test
     void channels_and_patterns() {
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        Queue<String> received = new ConcurrentLinkedQueue<>();
         JedisPubSub listener = new JedisPubSub() {
             @Override
             public void onSubscribe(String channel, int count) {
@@ -251,24 +251,24 @@ final class JedisTourIT {
 
             @Override
             public void onMessage(String channel, String message) {
-                heard.add(channel + ":" + message);
+                received.add(channel + ":" + message);
                 unsubscribe();
             }
 
             @Override
             public void onPMessage(String pattern, String channel, String message) {
-                heard.add(pattern + ":" + channel + ":" + message);
+                received.add(pattern + ":" + channel + ":" + message);
                 punsubscribe();
             }
         };
         client.subscribe(listener, "news");
 
-        assertThat(heard).containsExactly("news:hello", "n?ws:news:hello");
+        assertThat(received).containsExactly("news:hello", "n?ws:news:hello");
     }
 
     @Test
     void sharded_channels() {
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        Queue<String> received = new ConcurrentLinkedQueue<>();
         JedisShardedPubSub listener = new JedisShardedPubSub() {
             @Override
             public void onSSubscribe(String channel, int count) {
@@ -278,7 +278,7 @@ final class JedisTourIT {
 
             @Override
             public void onSMessage(String channel, String message) {
-                heard.add(channel + ":" + message);
+                received.add(channel + ":" + message);
                 sunsubscribe();
             }
         };
@@ -286,7 +286,7 @@ final class JedisTourIT {
             listener.proceed(connection, "news");
         }
 
-        assertThat(heard).containsExactly("news:hello");
+        assertThat(received).containsExactly("news:hello");
     }
 
     // ------------------------------------------------------------------ several commands at once
@@ -369,7 +369,7 @@ final class JedisTourIT {
     }
 
     @Test
-    void what_a_node_tells_of_itself() {
+    void introspection_commands() {
         client.set("key", "value");
         assertThat(client.objectEncoding("key")).isEqualTo("embstr");
         assertThat(client.memoryUsage("key")).isPositive();

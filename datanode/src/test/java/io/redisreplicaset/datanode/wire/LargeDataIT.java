@@ -79,21 +79,21 @@ final class LargeDataIT {
         String tooLong = "-ERR string exceeds maximum allowed size (proto-max-bulk-len)";
         try (Server node = Program.NODE.start(directory, "node");
                 Wire client = node.wire()) {
-            client.say("SET", "long", "first");
-            client.say("SETRANGE", "long", Integer.toString(LONGEST_STRING_BYTES - 4), "las");
+            client.callText("SET", "long", "first");
+            client.callText("SETRANGE", "long", Integer.toString(LONGEST_STRING_BYTES - 4), "las");
 
-            assertThat(client.say("APPEND", "long", "t")).isEqualTo(longest);
-            assertThat(client.say("APPEND", "long", "x")).isEqualTo(tooLong);
-            assertThat(client.say("SETRANGE", "long", longest, "x")).isEqualTo(tooLong);
-            assertThat(client.say("GETRANGE", "long", "-5", longest)).isEqualTo("\0last");
+            assertThat(client.callText("APPEND", "long", "t")).isEqualTo(longest);
+            assertThat(client.callText("APPEND", "long", "x")).isEqualTo(tooLong);
+            assertThat(client.callText("SETRANGE", "long", longest, "x")).isEqualTo(tooLong);
+            assertThat(client.callText("GETRANGE", "long", "-5", longest)).isEqualTo("\0last");
             node.shutDown();
         }
         try (Server node = Program.NODE.start(directory, "node");
                 Wire client = node.wire()) {
-            assertThat(client.say("STRLEN", "long")).isEqualTo(longest);
-            assertThat(client.say("GETRANGE", "long", "0", "5")).isEqualTo("first\0");
-            assertThat(client.say("GETRANGE", "long", "-5", "-1")).isEqualTo("\0last");
-            assertThat(client.say("BITCOUNT", "long", "5", "-5")).isEqualTo("0");
+            assertThat(client.callText("STRLEN", "long")).isEqualTo(longest);
+            assertThat(client.callText("GETRANGE", "long", "0", "5")).isEqualTo("first\0");
+            assertThat(client.callText("GETRANGE", "long", "-5", "-1")).isEqualTo("\0last");
+            assertThat(client.callText("BITCOUNT", "long", "5", "-5")).isEqualTo("0");
         }
     }
 
@@ -111,7 +111,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_replica_that_does_not_keep_up_is_let_go_and_comes_back(Pairing pairing) throws IOException {
+    void a_slow_replica_is_disconnected_and_resyncs(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(
                         directory,
                         "master",
@@ -177,7 +177,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @CsvSource({"REDIS_OF_NODE,yes", "REDIS_OF_NODE,no", "NODE_OF_NODE,yes"})
-    void a_replica_that_stands_still_in_a_sync_is_let_go(Pairing pairing, String diskless) throws IOException {
+    void a_replica_that_freezes_in_a_sync_is_disconnected(Pairing pairing, String diskless) throws IOException {
         try (Server master = pairing.master.start(
                         directory, "master", "--repl-timeout", "2", "--repl-diskless-sync", diskless);
                 Server replica = pairing.replica.start(directory, "replica");
@@ -203,7 +203,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_replica_that_stands_still_is_let_go_and_resumes(Pairing pairing) throws IOException {
+    void a_frozen_replica_is_disconnected_and_resumes(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master", "--repl-timeout", "2");
                 Server replica = pairing.replica.start(directory, "replica")) {
             replica.follow(master);
@@ -220,7 +220,7 @@ final class LargeDataIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_master_that_stands_still_is_given_up_and_resumed(Pairing pairing) throws IOException {
+    void the_link_to_a_frozen_master_times_out_and_resumes(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica")) {
             try (Jedis client = master.client()) {

@@ -33,7 +33,7 @@ final class LargeRepliesIT {
         set.elect(1, 0);
         set.awaitSynced(0);
         try (Wire writer = set.node(0).client()) {
-            assertThat(writer.say("SET", "large", VALUE)).isEqualTo("OK");
+            assertThat(writer.callText("SET", "large", VALUE)).isEqualTo("OK");
         }
         return set;
     }
@@ -56,7 +56,7 @@ final class LargeRepliesIT {
     void a_pipeline_that_is_slowed_down_is_not_closed_for_what_it_has_sent_ahead() throws IOException {
         try (MemberSet set = smallSet("async");
                 Wire client = set.node(0).client()) {
-            assertThat(client.say("CONFIG", "SET", "client-query-buffer-limit", "1mb"))
+            assertThat(client.callText("CONFIG", "SET", "client-query-buffer-limit", "1mb"))
                     .isEqualTo("OK");
 
             client.sendText("GET large\r\n".repeat(9) + ("TYPE " + "k".repeat(4000) + "\r\n").repeat(3000));
@@ -72,24 +72,24 @@ final class LargeRepliesIT {
 
     @Test
     void clients_that_do_not_read_are_closed_before_the_buffers_are_full() throws IOException {
-        List<Wire> deaf = new ArrayList<>();
+        List<Wire> nonReaders = new ArrayList<>();
         try (MemberSet set = smallSet("quorum");
                 Wire writer = set.node(0).client()) {
             // The largest value that is copied into buffers. A longer one is sent from the store.
-            assertThat(writer.say("SET", "large", VALUE.substring(1))).isEqualTo("OK");
+            assertThat(writer.callText("SET", "large", VALUE.substring(1))).isEqualTo("OK");
             for (int i = 0; i < 60; i++) {
-                deaf.add(set.node(0).client());
-                assertThat(deaf.getLast().say("PING")).isEqualTo("PONG");
+                nonReaders.add(set.node(0).client());
+                assertThat(nonReaders.getLast().callText("PING")).isEqualTo("PONG");
             }
 
-            deaf.forEach(client -> client.sendText("GET large\r\n".repeat(12)));
+            nonReaders.forEach(client -> client.sendText("GET large\r\n".repeat(12)));
 
             NodeProcess master = set.node(0).process();
             master.awaitLog("overcoming of output buffer limits");
-            assertThat(writer.say("SET", "other", VALUE)).isEqualTo("OK");
+            assertThat(writer.callText("SET", "other", VALUE)).isEqualTo("OK");
             assertThat(master.log()).doesNotContain("out of buffer memory for a reply");
         } finally {
-            deaf.forEach(Wire::close);
+            nonReaders.forEach(Wire::close);
         }
     }
 
@@ -101,7 +101,7 @@ final class LargeRepliesIT {
 
             assertThat(client.readText()).isEqualTo("OK");
             assertThat(client.readText()).isEqualTo("OK");
-            assertThat(client.isClosedWithin(Server.PATIENCE)).isTrue();
+            assertThat(client.isClosedWithin(Server.TIMEOUT)).isTrue();
         }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class LargeValuesIT {
 
     private NodeProcess node(String name, String ioThreads) throws IOException {
         Path data = Files.createDirectories(directory.resolve(name));
-        return NodeProcess.serving(Wish.in(
+        return NodeProcess.serving(LaunchOptions.in(
                         data,
                         "--save",
                         "",
@@ -75,7 +75,7 @@ final class LargeValuesIT {
             relay.awaitSyncedWith(master);
             leaf.follow(relay);
             leaf.awaitSyncedWith(master);
-            client.say("SET", "a", VALUE, "EX", "10000");
+            client.callText("SET", "a", VALUE, "EX", "10000");
             try (Jedis binary = new Jedis("127.0.0.1", master.port(), 30_000)) {
                 leaf.awaitSyncedWith(master);
                 binary.restore("c", 9_000_000, binary.dump("a"));
@@ -92,13 +92,13 @@ final class LargeValuesIT {
                 {"EXEC"}
             }) {
                 leaf.awaitSyncedWith(master);
-                assertThat(client.say(command).startsWith("-")).as(command[0]).isFalse();
+                assertThat(client.callText(command).startsWith("-")).as(command[0]).isFalse();
             }
             leaf.awaitSyncedWith(master);
 
-            assertThat(client.say("GET", "c").equals(VALUE)).isTrue();
-            assertThat(client.say("GET", "g").equals(PART + PART)).isTrue();
-            assertThat(Long.parseLong(client.say("TTL", "a"))).isPositive();
+            assertThat(client.callText("GET", "c").equals(VALUE)).isTrue();
+            assertThat(client.callText("GET", "g").equals(PART + PART)).isTrue();
+            assertThat(Long.parseLong(client.callText("TTL", "a"))).isPositive();
             for (NodeProcess node : List.of(master, relay, leaf)) {
                 awaitAllReleased(node);
                 assertHeapStayedSmall(node);
@@ -106,7 +106,7 @@ final class LargeValuesIT {
             digest = master.digest();
             assertThat(leaf.digest()).isEqualTo(digest);
             assertThat(master.info("sync_full")).isEqualTo("1");
-            client.say("WAITAOF", "1", "0", "0");
+            client.callText("WAITAOF", "1", "0", "0");
         }
         try (NodeProcess restarted = node("master", ioThreads)) {
             assertHeapStayedSmall(restarted);
@@ -120,13 +120,13 @@ final class LargeValuesIT {
         try (NodeProcess node = node("node", "1");
                 Wire writer = node.wire();
                 Wire reader = node.wire()) {
-            writer.say("SET", "key", VALUE);
+            writer.callText("SET", "key", VALUE);
             reader.send("GET", "key");
-            await().until(() -> writer.say("CLIENT", "LIST").contains("cmd=get"));
+            await().until(() -> writer.callText("CLIENT", "LIST").contains("cmd=get"));
 
-            writer.say("SETRANGE", "key", "11999990", "changed");
-            writer.say("FLUSHALL");
-            writer.say("SET", "other", "y".repeat(VALUE.length()));
+            writer.callText("SETRANGE", "key", "11999990", "changed");
+            writer.callText("FLUSHALL");
+            writer.callText("SET", "other", "y".repeat(VALUE.length()));
 
             assertThat(reader.readText().equals(VALUE)).isTrue();
             awaitAllReleased(node);
@@ -140,7 +140,7 @@ final class LargeValuesIT {
                 Wire second = node.wire();
                 Wire third = node.wire()) {
             List<Wire> readers = List.of(first, second, third);
-            first.say("SET", "key", VALUE);
+            first.callText("SET", "key", VALUE);
             readers.forEach(reader -> reader.send("GET", "key"));
             await().until(() -> node.info("keyspace_hits").equals("3"));
 
@@ -153,11 +153,11 @@ final class LargeValuesIT {
     void a_request_that_is_too_large_gets_an_error_and_keeps_its_connection() throws IOException {
         try (NodeProcess node = node("node", "1");
                 Wire client = node.wire()) {
-            assertThat(client.say("MSET", "a", VALUE, "b", VALUE, "c", VALUE))
+            assertThat(client.callText("MSET", "a", VALUE, "b", VALUE, "c", VALUE))
                     .startsWith("-OOM")
                     .contains("spec.resources.limits.memory");
 
-            assertThat(client.say("DBSIZE")).isEqualTo("0");
+            assertThat(client.callText("DBSIZE")).isEqualTo("0");
             awaitAllReleased(node);
         }
     }
@@ -166,8 +166,8 @@ final class LargeValuesIT {
     void a_client_that_leaves_frees_its_queued_and_incomplete_values() throws IOException {
         try (NodeProcess node = node("node", "1")) {
             try (Wire client = node.wire()) {
-                client.say("MULTI");
-                client.say("SET", "queued", PART);
+                client.callText("MULTI");
+                client.callText("SET", "queued", PART);
                 client.sendText("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$12000000\r\n" + PART);
                 await().until(() -> Long.parseLong(node.info("mem_detached_values")) > 14_000_000);
             }
@@ -188,8 +188,8 @@ final class LargeValuesIT {
             }
             await().until(() -> Long.parseLong(replica.info("mem_clients_normal")) > 23_000_000);
 
-            assertThat(client.say("SET", "string", VALUE)).isEqualTo("OK");
-            assertThat(client.say("HSET", "hash", "field", PART + PART)).isEqualTo("1");
+            assertThat(client.callText("SET", "string", VALUE)).isEqualTo("OK");
+            assertThat(client.callText("HSET", "hash", "field", PART + PART)).isEqualTo("1");
             replica.awaitSyncedWith(master);
 
             hogs.forEach(Wire::close);

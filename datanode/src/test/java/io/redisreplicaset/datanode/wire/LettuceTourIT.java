@@ -157,7 +157,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void places_and_cardinalities() {
+    void geo_and_hyperloglog() {
         commands.geoadd("places", 13.361389, 38.115556, "Palermo", 15.087269, 37.502669, "Catania");
         assertThat(commands.geodist("places", "Palermo", "Catania", GeoArgs.Unit.km))
                 .isEqualTo(166.2742);
@@ -210,22 +210,22 @@ final class LettuceTourIT {
 
     @Test
     void channels_patterns_and_shards() {
-        Queue<String> heard = new ConcurrentLinkedQueue<>();
+        Queue<String> received = new ConcurrentLinkedQueue<>();
         try (StatefulRedisPubSubConnection<String, String> listening = client.connectPubSub()) {
             listening.addListener(new RedisPubSubAdapter<>() {
                 @Override
                 public void message(String channel, String message) {
-                    heard.add(channel + ":" + message);
+                    received.add(channel + ":" + message);
                 }
 
                 @Override
                 public void message(String pattern, String channel, String message) {
-                    heard.add(pattern + ":" + channel + ":" + message);
+                    received.add(pattern + ":" + channel + ":" + message);
                 }
 
                 @Override
                 public void smessage(String shardChannel, String message) {
-                    heard.add("shard:" + shardChannel + ":" + message);
+                    received.add("shard:" + shardChannel + ":" + message);
                 }
             });
             listening.sync().subscribe("news");
@@ -235,8 +235,8 @@ final class LettuceTourIT {
             assertThat(commands.pubsubShardNumsub("news")).isEqualTo(Map.of("news", 1L));
             assertThat(commands.publish("news", "hello")).isEqualTo(2);
             assertThat(commands.spublish("news", "hello")).isEqualTo(1);
-            Awaitility.await().until(() -> heard.size() == 3);
-            assertThat(heard).containsExactly("news:hello", "n?ws:news:hello", "shard:news:hello");
+            Awaitility.await().until(() -> received.size() == 3);
+            assertThat(received).containsExactly("news:hello", "n?ws:news:hello", "shard:news:hello");
         }
     }
 
@@ -318,7 +318,7 @@ final class LettuceTourIT {
     }
 
     @Test
-    void what_a_node_tells_of_itself() {
+    void introspection_commands() {
         IntStream.range(0, 3).forEach(i -> commands.set("key:" + i, "value"));
         assertThat(commands.dbsize()).isEqualTo(3);
         assertThat(commands.configGet("maxmemory*")).containsKeys("maxmemory", "maxmemory-policy");

@@ -32,8 +32,8 @@ final class LineagesIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "key", "value");
-                client.say("WAIT", "1", "5000");
+                client.callText("SET", "key", "value");
+                client.callText("WAIT", "1", "5000");
             }
             // The master loses its disk, and a coordinator promotes the empty node without checking it.
             wipe(set.node(0));
@@ -47,13 +47,13 @@ final class LineagesIT {
             set.node(0).process().awaitLog("Full sync refused to replica");
             assertThat(set.node(1).status("synced")).isEqualTo("0");
             try (Wire client = set.node(1).client()) {
-                assertThat(client.say("GET", "key")).isEqualTo("value");
+                assertThat(client.callText("GET", "key")).isEqualTo("value");
             }
             // The set recovers when the node with the data is elected in a later epoch.
             set.elect(3, 1);
             set.awaitSynced(1);
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("GET", "key")).isEqualTo("value");
+                assertThat(client.callText("GET", "key")).isEqualTo("value");
             }
             assertThat(set.node(0).status("rootEpoch")).isEqualTo("1");
         }
@@ -65,8 +65,8 @@ final class LineagesIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "key", "value");
-                client.say("WAIT", "2", "5000");
+                client.callText("SET", "key", "value");
+                client.callText("WAIT", "2", "5000");
             }
             // The intermediate replica has an empty disk and cannot sync, because its own upstream is down.
             set.node(0).process().killAtOnce();
@@ -75,7 +75,7 @@ final class LineagesIT {
             set.node(2).follow(1, set.node(1));
             set.node(2).process().awaitLog("MASTER can't serve a sync now: -NOMASTERLINK");
             try (Wire client = set.node(2).client()) {
-                assertThat(client.say("GET", "key")).isEqualTo("value");
+                assertThat(client.callText("GET", "key")).isEqualTo("value");
             }
         }
     }
@@ -90,7 +90,7 @@ final class LineagesIT {
             set.node(1).fence(2, MemberSet.COORDINATOR);
             set.node(2).fence(2, MemberSet.COORDINATOR);
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("SET", "only-here", "value")).isEqualTo("OK");
+                assertThat(client.callText("SET", "only-here", "value")).isEqualTo("OK");
             }
             List<String> voters = List.of(set.node(1).nodeId(), set.node(2).nodeId());
             set.node(1).promote(2, MemberSet.COORDINATOR, 2, voters);
@@ -100,7 +100,7 @@ final class LineagesIT {
             set.node(0).await("synced", "1");
             set.node(0).process().awaitLog("Full resync from MASTER");
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("EXISTS", "only-here")).isEqualTo("0");
+                assertThat(client.callText("EXISTS", "only-here")).isEqualTo("0");
             }
             assertThat(set.node(0).process().digest())
                     .isEqualTo(set.node(1).process().digest());
@@ -113,7 +113,7 @@ final class LineagesIT {
                 Member stranger = Member.start(
                         "other-set",
                         "other-0",
-                        NodeProcess.Wish.in(
+                        NodeProcess.LaunchOptions.in(
                                 Files.createDirectory(directory.resolve("other")),
                                 "--replicaset-id",
                                 "other-set",
@@ -135,11 +135,11 @@ final class LineagesIT {
     }
 
     @Test
-    void a_folder_of_another_set_is_refused_at_start() throws IOException {
+    void a_directory_of_another_set_is_refused_at_start() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1)) {
             set.node(0).fence(1, MemberSet.COORDINATOR);
         }
-        try (var node = NodeProcess.started(NodeProcess.Wish.in(
+        try (var node = NodeProcess.started(NodeProcess.LaunchOptions.in(
                 directory.resolve("kv-0"), "--replicaset-id", "other-set", "--replicaset-name", "kv-0"))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
@@ -160,8 +160,8 @@ final class LineagesIT {
             set.node(0).await("synced", "1");
             set.elect(2, 0);
             try (Wire ours = set.node(0).client()) {
-                assertThat(ours.say("GET", "key")).isEqualTo("value");
-                assertThat(ours.say("SET", "key", "other")).isEqualTo("OK");
+                assertThat(ours.callText("GET", "key")).isEqualTo("value");
+                assertThat(ours.callText("SET", "key", "other")).isEqualTo("OK");
             }
         }
     }

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests log lines that administrators and tools search for.
 final class LogIT {
     @Test
-    void the_watchdog_tells_where_the_owner_is_while_it_stands_still(@TempDir Path directory) throws IOException {
-        try (NodeProcess node = NodeProcess.serving(Wish.in(directory, "--save", ""));
+    void the_watchdog_logs_the_stack_of_a_blocked_main_thread(@TempDir Path directory) throws IOException {
+        try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory, "--save", ""));
                 Wire wire = node.wire()) {
-            assertThat(wire.say("CONFIG", "SET", "watchdog-period", "200")).isEqualTo("OK");
+            assertThat(wire.callText("CONFIG", "SET", "watchdog-period", "200")).isEqualTo("OK");
 
             wire.send("DEBUG", "SLEEP", "600");
 
@@ -28,9 +28,9 @@ final class LogIT {
     }
 
     @Test
-    void a_port_that_is_taken_is_told_in_the_words_of_redis(@TempDir Path directory) throws IOException {
+    void a_port_in_use_is_logged_with_the_message_of_redis(@TempDir Path directory) throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                NodeProcess node = NodeProcess.started(Wish.in(directory).atPort(other.getLocalPort()))) {
+                NodeProcess node = NodeProcess.started(LaunchOptions.in(directory).atPort(other.getLocalPort()))) {
             assertThat(node.exitCode()).isOne();
             assertThat(node.log()).contains("# Failed listening on port " + other.getLocalPort() + " (TCP), aborting.");
         }

@@ -19,13 +19,13 @@ final class ManyArgumentsIT {
         try (Server node = Program.NODE.start(directory, "node");
                 Wire sender = node.wire();
                 Wire other = node.wire()) {
-            String id = sender.say("CLIENT", "ID");
+            String id = sender.callText("CLIENT", "ID");
             sender.sendText("*1000000\r\n" + ARGUMENT.repeat(300_000));
             Set<Long> sizes = new HashSet<>();
             for (int piece = 1; piece <= 5; piece++) {
                 sender.sendText(ARGUMENT.repeat(1000));
                 long sent = "*1000000\r\n".length() + ARGUMENT.length() * (300_000 + piece * 1000L);
-                String line = await().until(() -> other.say("CLIENT", "LIST", "ID", id), it -> arrived(it) == sent);
+                String line = await().until(() -> other.callText("CLIENT", "LIST", "ID", id), it -> arrived(it) == sent);
                 sizes.add(sent + field(line, "qbuf-free"));
             }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// as many busy iterations as there are clients.
 final class ManyConnectionsIT {
     @Test
-    void all_that_wait_are_accepted_in_one_turn(@TempDir Path directory) throws IOException {
+    void all_pending_connections_are_accepted_in_one_iteration(@TempDir Path directory) throws IOException {
         try (Server node = Program.NODE.start(directory, "node", "--io-threads", "1")) {
             node.signal("STOP");
             List<Wire> clients = Stream.generate(node::wire).limit(100).toList();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,24 +13,24 @@ import org.awaitility.Awaitility;
 
 /// One node of a set under test, and the coordinator's connection to it.
 final class Member implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final String name;
     private final String setId;
-    private final Wish wish;
+    private final LaunchOptions options;
     private NodeProcess process;
     private Wire control;
 
-    private Member(String name, String setId, Wish wish, NodeProcess process) {
+    private Member(String name, String setId, LaunchOptions options, NodeProcess process) {
         this.name = name;
         this.setId = setId;
-        this.wish = wish;
+        this.options = options;
         this.process = process;
         this.control = coordinator();
     }
 
-    static Member start(String setId, String name, Wish wish) throws IOException {
-        return new Member(name, setId, wish, NodeProcess.serving(wish));
+    static Member start(String setId, String name, LaunchOptions options) throws IOException {
+        return new Member(name, setId, options, NodeProcess.serving(options));
     }
 
     String name() {
@@ -56,14 +56,14 @@ final class Member implements AutoCloseable {
     /// Opens a connection that is authenticated as the coordinator.
     Wire coordinator() {
         Wire wire = new Wire(port());
-        assertThat(wire.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
+        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
         return wire;
     }
 
     /// Opens a connection that is authenticated as another node of the set.
     Wire peer() {
         Wire wire = new Wire(port());
-        assertThat(wire.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
+        assertThat(wire.callText("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
                 .isEqualTo("OK");
         return wire;
     }
@@ -71,7 +71,7 @@ final class Member implements AutoCloseable {
     /// Restarts the exited node with the same directory and port.
     void startAgain() throws IOException {
         control.close();
-        process = NodeProcess.serving(wish.atPort(port()));
+        process = NodeProcess.serving(options.atPort(port()));
         control = coordinator();
     }
 
@@ -142,7 +142,7 @@ final class Member implements AutoCloseable {
 
     void await(String key, String value) {
         Awaitility.await(name + ": " + key + " is " + value)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .untilAsserted(() -> assertThat(status(key)).isEqualTo(value));
     }

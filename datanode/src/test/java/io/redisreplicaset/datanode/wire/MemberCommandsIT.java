@@ -73,16 +73,16 @@ final class MemberCommandsIT {
             Member replica = set.node(1);
             try (Wire toMaster = set.node(0).client();
                     Wire toReplica = replica.client()) {
-                toMaster.say("EVAL", "redis.set_repl(redis.REPL_NONE) redis.call('SET', 'quiet', 1)", "0");
-                assertThat(toMaster.say("DEBUG", "POPULATE", "100")).isEqualTo("OK");
-                toMaster.say("PFADD", "visitors", "a", "b");
-                assertThat(toMaster.say("WAIT", "1", "30000")).isEqualTo("1");
+                toMaster.callText("EVAL", "redis.set_repl(redis.REPL_NONE) redis.call('SET', 'quiet', 1)", "0");
+                assertThat(toMaster.callText("DEBUG", "POPULATE", "100")).isEqualTo("OK");
+                toMaster.callText("PFADD", "visitors", "a", "b");
+                assertThat(toMaster.callText("WAIT", "1", "30000")).isEqualTo("1");
 
-                assertThat(toReplica.say("DEBUG", "POPULATE", "200")).startsWith("-READONLY");
-                assertThat(toReplica.say("PFCOUNT", "visitors")).isEqualTo("2");
-                assertThat(toReplica.say("DEBUG", "RELOAD")).isEqualTo("OK");
-                assertThat(toReplica.say("DBSIZE")).isEqualTo("102");
-                assertThat(toReplica.say("DEBUG", "DIGEST")).isEqualTo(toMaster.say("DEBUG", "DIGEST"));
+                assertThat(toReplica.callText("DEBUG", "POPULATE", "200")).startsWith("-READONLY");
+                assertThat(toReplica.callText("PFCOUNT", "visitors")).isEqualTo("2");
+                assertThat(toReplica.callText("DEBUG", "RELOAD")).isEqualTo("OK");
+                assertThat(toReplica.callText("DBSIZE")).isEqualTo("102");
+                assertThat(toReplica.callText("DEBUG", "DIGEST")).isEqualTo(toMaster.callText("DEBUG", "DIGEST"));
 
                 toReplica.send("SHUTDOWN", "NOSAVE", "NOW");
                 replica.process().awaitExit();
@@ -119,7 +119,7 @@ final class MemberCommandsIT {
             caller.send("EVAL", script, "0");
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> other.say("PING").startsWith("-BUSY"));
+                    .until(() -> other.callText("PING").startsWith("-BUSY"));
             other.send("SHUTDOWN", "NOSAVE");
             member.process().awaitExit();
         }
@@ -127,9 +127,9 @@ final class MemberCommandsIT {
 
     private static void assertRefused(Member member, Stream<List<String>> requests) {
         try (Wire client = member.client()) {
-            assertThat(client.say("AUTH", PASSWORD)).isEqualTo("OK");
+            assertThat(client.callText("AUTH", PASSWORD)).isEqualTo("OK");
             SoftAssertions.assertSoftly(softly ->
-                    requests.forEach(request -> softly.assertThat(client.say(request.toArray(String[]::new)))
+                    requests.forEach(request -> softly.assertThat(client.callText(request.toArray(String[]::new)))
                             .as("%s on a %s", request, member.status("role"))
                             .containsPattern(NAMES_THE_SET)));
         }

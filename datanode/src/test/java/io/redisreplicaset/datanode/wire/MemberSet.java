@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class MemberSet implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             set.members.add(set.startNode(directory, "kv-" + i, directives));
         }
-        set.introduce();
+        set.updatePeers();
         return set;
     }
 
@@ -55,7 +55,7 @@ final class MemberSet implements AutoCloseable {
         return Member.start(
                 SET_ID,
                 name,
-                Wish.in(own, all.toArray(String[]::new))
+                LaunchOptions.in(own, all.toArray(String[]::new))
                         .withJvmOptions(jvmOptions.toArray(String[]::new))
                         .loggingTo(directory));
     }
@@ -64,11 +64,11 @@ final class MemberSet implements AutoCloseable {
     Member add(Path directory, String... directives) throws IOException {
         Member added = startNode(directory, "kv-" + members.size(), directives);
         members.add(added);
-        introduce();
+        updatePeers();
         return added;
     }
 
-    void introduce() {
+    void updatePeers() {
         for (Member each : members) {
             each.peers(members.stream().filter(other -> !other.equals(each)).toList());
         }
@@ -96,7 +96,7 @@ final class MemberSet implements AutoCloseable {
     }
 
     /// Elects a successor to a master that is shutting down. That master exits once fenced, so it gets no FOLLOW.
-    void relieve(Member leaving, long epoch, int ordinal) {
+    void replaceMaster(Member leaving, long epoch, int ordinal) {
         elect(
                 epoch,
                 ordinal,

@@ -23,23 +23,23 @@ final class MigrateIT {
         List<String> words =
                 new ArrayList<>(List.of("MIGRATE", "127.0.0.1", Integer.toString(target.port()), "", "3", timeout));
         words.addAll(List.of(keysAndOptions));
-        return client.say(words.toArray(String[]::new));
+        return client.callText(words.toArray(String[]::new));
     }
 
     private static void fill(Wire client) {
-        client.say("SELECT", "3");
-        client.say("SET", "string", "value", "EX", "1000");
-        client.say("SADD", "set", "a", "b", "1");
-        client.say("HSET", "hash", "a", "1", "b", "2");
-        client.say("ZADD", "sorted", "1.5", "a", "-inf", "b");
-        client.say("XADD", "stream", "5-1", "field", "value");
+        client.callText("SELECT", "3");
+        client.callText("SET", "string", "value", "EX", "1000");
+        client.callText("SADD", "set", "a", "b", "1");
+        client.callText("HSET", "hash", "a", "1", "b", "2");
+        client.callText("ZADD", "sorted", "1.5", "a", "-inf", "b");
+        client.callText("XADD", "stream", "5-1", "field", "value");
         String[] push = new String[LONG_LIST];
         push[0] = "RPUSH";
         push[1] = "list";
         for (int i = 2; i < LONG_LIST; i++) {
             push[i] = "element " + i * 7919L;
         }
-        client.say(push);
+        client.callText(push);
     }
 
     @ParameterizedTest
@@ -57,28 +57,28 @@ final class MigrateIT {
                     .isEqualTo("OK");
 
             assertThat(target.digest()).isEqualTo(data);
-            assertThat(client.say("DBSIZE")).isEqualTo("0");
+            assertThat(client.callText("DBSIZE")).isEqualTo("0");
         }
     }
 
     @Test
-    void nobody_else_waits_for_the_other_server() throws IOException {
+    void a_slow_target_blocks_no_other_client() throws IOException {
         try (Server source = Program.NODE.start(directory, "source");
                 Server target = Program.NODE.start(directory, "target");
                 Wire client = source.wire();
                 Wire other = source.wire();
                 Wire there = target.wire()) {
-            client.say("SELECT", "3");
-            client.say("MSET", "a", "1", "b", "2");
+            client.callText("SELECT", "3");
+            client.callText("MSET", "a", "1", "b", "2");
             there.send("DEBUG", "SLEEP", "3");
 
             assertThat(migrate(client, target, "100", "KEYS", "a")).startsWith("-IOERR error or timeout");
             client.send("MIGRATE", "127.0.0.1", Integer.toString(target.port()), "b", "3", "20000");
-            assertThat(other.say("PING")).isEqualTo("PONG");
+            assertThat(other.callText("PING")).isEqualTo("PONG");
             assertThat(client.poll(Duration.ofMillis(1))).isEmpty();
 
             assertThat(client.readText()).isEqualTo("OK");
-            assertThat(client.say("KEYS", "*")).isEqualTo("[a]");
+            assertThat(client.callText("KEYS", "*")).isEqualTo("[a]");
         }
     }
 
@@ -88,8 +88,8 @@ final class MigrateIT {
                 Server target = Program.NODE.start(directory, "target", "--requirepass", "secret");
                 Wire client = source.wire();
                 Wire there = target.wire()) {
-            client.say("SELECT", "3");
-            client.say("MSET", "a", "1", "b", "2", "c", "3");
+            client.callText("SELECT", "3");
+            client.callText("MSET", "a", "1", "b", "2", "c", "3");
             assertThat(migrate(client, target, "5000", "KEYS", "a")).contains("NOAUTH");
             assertThat(migrate(client, target, "5000", "AUTH", "wrong", "KEYS", "a"))
                     .contains("WRONGPASS");
@@ -97,15 +97,15 @@ final class MigrateIT {
                     .isEqualTo("OK");
             assertThat(source.info("migrate_cached_sockets")).isEqualTo("1");
 
-            there.say("AUTH", "secret");
-            there.say("CLIENT", "KILL", "TYPE", "normal");
+            there.callText("AUTH", "secret");
+            there.callText("CLIENT", "KILL", "TYPE", "normal");
 
             assertThat(migrate(client, target, "5000", "AUTH2", "default", "secret", "KEYS", "b"))
                     .isEqualTo("OK");
             assertThat(migrate(client, target, "5000", "AUTH", "secret", "KEYS", "c"))
                     .isEqualTo("OK");
-            there.say("SELECT", "3");
-            assertThat(there.say("DBSIZE")).isEqualTo("3");
+            there.callText("SELECT", "3");
+            assertThat(there.callText("DBSIZE")).isEqualTo("3");
         }
     }
 }

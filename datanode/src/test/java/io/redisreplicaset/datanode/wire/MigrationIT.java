@@ -49,8 +49,8 @@ final class MigrationIT {
 
     private static void prepare(Server server) {
         try (Wire client = server.wire()) {
-            client.say("XGROUP", "CREATE", "stream", "group", "0", "MKSTREAM");
-            client.say(
+            client.callText("XGROUP", "CREATE", "stream", "group", "0", "MKSTREAM");
+            client.callText(
                     "FUNCTION",
                     "LOAD",
                     "#!lua name=library\nredis.register_function('seven', function() return 7 end)");
@@ -75,7 +75,7 @@ final class MigrationIT {
     /// Returns the digest plus consumer group state and functions, which DEBUG DIGEST does not cover.
     private static List<String> content(Server server) {
         try (Wire client = server.wire()) {
-            return List.of(server.digest(), client.say("XPENDING", "stream", "group"), client.say("FUNCTION", "LIST"));
+            return List.of(server.digest(), client.callText("XPENDING", "stream", "group"), client.callText("FUNCTION", "LIST"));
         }
     }
 
@@ -88,7 +88,7 @@ final class MigrationIT {
     }
 
     @Test
-    void each_server_of_a_mixed_chain_is_promoted_in_turn_and_nobody_needs_a_second_copy() throws IOException {
+    void each_server_of_a_mixed_chain_is_promoted_without_a_second_full_sync() throws IOException {
         try (Server a = start(Program.REDIS, "a");
                 Server b = start(Program.NODE, "b");
                 Server c = start(Program.REDIS, "c");
@@ -138,7 +138,7 @@ final class MigrationIT {
         Server old = chain.removeFirst();
         Server master = chain.getFirst();
         try (Wire client = master.wire()) {
-            client.say("REPLICAOF", "NO", "ONE");
+            client.callText("REPLICAOF", "NO", "ONE");
         }
         write(master, 50);
         chain.getLast().awaitSyncedWith(master);
@@ -153,7 +153,7 @@ final class MigrationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lru", "lfu"})
-    void each_goes_on_with_the_folder_of_the_other_and_knows_how_keys_were_used(String policy) throws IOException {
+    void each_server_loads_the_directory_of_the_other_with_lru_and_lfu_data(String policy) throws IOException {
         String measure = policy.equals("lru") ? "IDLETIME" : "FREQ";
         List<String> left = List.of();
         for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
@@ -168,7 +168,7 @@ final class MigrationIT {
                 }
                 for (String key : List.of("short", "long", "many")) {
                     // Each server rounds to seconds, and the keys grow older while the test runs.
-                    assertThat(Integer.parseInt(client.say("OBJECT", measure, key)))
+                    assertThat(Integer.parseInt(client.callText("OBJECT", measure, key)))
                             .as("%s in %s", key, program)
                             .isBetween(190, 900);
                 }
@@ -180,10 +180,10 @@ final class MigrationIT {
     }
 
     private static void addUsedKeys(Wire client, String measure) {
-        client.say("MSET", "short", "x", "long", "x".repeat(100_000));
-        client.say("RPUSH", "many", "a", "b");
+        client.callText("MSET", "short", "x", "long", "x".repeat(100_000));
+        client.callText("RPUSH", "many", "a", "b");
         String script = "for _, k in ipairs(KEYS) do redis.call('restore', k, 0, redis.call('dump', k), 'replace',"
                 + " ARGV[1], 200) end";
-        client.say("EVAL", script, "3", "short", "long", "many", measure);
+        client.callText("EVAL", script, "3", "short", "long", "many", measure);
     }
 }

@@ -58,7 +58,7 @@ final class PartialResyncIT {
 
     @ParameterizedTest
     @EnumSource
-    void a_replica_that_fell_too_far_behind_gets_a_whole_copy(Pairing pairing) throws IOException {
+    void a_replica_that_fell_too_far_behind_gets_a_full_sync(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master", "--repl-backlog-size", "16kb");
                 Server replica = pairing.replica.start(directory, "replica")) {
             replica.follow(master);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -69,13 +69,13 @@ final class ProbesIT {
     }
 
     @Test
-    void the_metrics_tell_how_full_a_node_is_and_what_came_of_it() throws IOException {
+    void the_metrics_report_memory_use_rejections_and_evictions() throws IOException {
         int admin = PeerServer.freePort();
-        Wish probed = Wish.in(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
+        LaunchOptions probed = LaunchOptions.in(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
         try (Server node = NodeProcess.serving(probed);
                 Wire client = node.wire()) {
-            client.say("SET", "key", "x".repeat(100_000));
-            client.say("CONFIG", "SET", "maxmemory", "1000");
+            client.callText("SET", "key", "x".repeat(100_000));
+            client.callText("CONFIG", "SET", "maxmemory", "1000");
             client.send("SET", "other", "value");
             awaitMetrics(
                     admin,
@@ -97,15 +97,15 @@ final class ProbesIT {
     }
 
     @Test
-    void a_node_that_loads_is_alive_and_says_how_far_it_is() throws IOException {
-        try (Server node = NodeProcess.serving(Wish.in(directory));
+    void a_loading_node_is_alive_and_reports_its_progress() throws IOException {
+        try (Server node = NodeProcess.serving(LaunchOptions.in(directory));
                 Wire client = node.wire()) {
-            client.say("DEBUG", "POPULATE", "100000");
-            client.say("SAVE");
+            client.callText("DEBUG", "POPULATE", "100000");
+            client.callText("SAVE");
         }
         int admin = PeerServer.freePort();
         // The load would take a quarter of an hour.
-        Wish slow = Wish.in(
+        LaunchOptions slow = LaunchOptions.in(
                 directory,
                 "--key-load-delay",
                 "10000",
@@ -119,7 +119,7 @@ final class ProbesIT {
             assertThat(get(admin, "/livez").status).isEqualTo(200);
 
             try (Wire client = node.wire()) {
-                client.say("CONFIG", "SET", "key-load-delay", "0");
+                client.callText("CONFIG", "SET", "key-load-delay", "0");
             }
             awaitReady(admin, 200, "master");
         }

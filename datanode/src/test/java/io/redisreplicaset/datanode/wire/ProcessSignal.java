@@ -33,11 +33,11 @@ public final class ProcessSignal {
                     // A listed thread can exit before its stat file is read.
                     .ignoreExceptionsMatching(
                             gone -> gone instanceof IOException || gone instanceof DirectoryIteratorException)
-                    .until(() -> standsStill(pid));
+                    .until(() -> isStopped(pid));
         }
     }
 
-    private static boolean standsStill(long pid) throws IOException {
+    private static boolean isStopped(long pid) throws IOException {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path thread : threads) {
                 // The format is "pid (name) state …", and the name can contain any character.

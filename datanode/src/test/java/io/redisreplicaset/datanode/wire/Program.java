@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ enum Program {
         all.addAll(List.of(directives));
         String[] words = all.toArray(String[]::new);
         return switch (this) {
-            case NODE -> NodeProcess.serving(Wish.in(directory, words).atPort(port));
+            case NODE -> NodeProcess.serving(LaunchOptions.in(directory, words).atPort(port));
             case REDIS -> {
                 assumeTrue(PeerServer.isInstalled(), "redis-server is not installed");
                 yield PeerServer.startAt(port, directory, words);

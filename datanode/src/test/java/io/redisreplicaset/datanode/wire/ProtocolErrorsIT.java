@@ -23,7 +23,7 @@ final class ProtocolErrorsIT {
     private static final Duration SILENCE = Duration.ofMillis(60);
 
     /// More event-loop iterations than the server needs to read the longest request.
-    private static final int TURNS = 10;
+    private static final int ITERATIONS = 10;
 
     private Server redis;
     private Server node;
@@ -121,7 +121,7 @@ final class ProtocolErrorsIT {
     }
 
     @Test
-    void the_bounds_of_a_stranger_end_with_its_auth(@TempDir Path directory) throws IOException {
+    void the_limits_for_unauthenticated_clients_end_with_auth(@TempDir Path directory) throws IOException {
         String[] password = {"--requirepass", "secret"};
         String many = "*12\r\n$3\r\nDEL\r\n" + "$1\r\na\r\n".repeat(11);
         try (Server lockedRedis = Program.REDIS.start(directory, "redis", password);
@@ -155,8 +155,8 @@ final class ProtocolErrorsIT {
     /// the server has answered later requests from another client.
     private static String wholeAnswer(Server server, Wire wire) {
         try (Wire other = server.wire()) {
-            for (int turn = 0; turn < TURNS; turn++) {
-                other.say("PING");
+            for (int iteration = 0; iteration < ITERATIONS; iteration++) {
+                other.callText("PING");
             }
         }
         return wire.everythingWithin(SILENCE);

@@ -53,16 +53,16 @@ final class QuorumIT {
             try (Wire writer = set.node(0).client();
                     Wire reader = set.node(0).client();
                     Wire pinger = set.node(0).client()) {
-                assertThat(writer.say("SET", "key", "0")).isEqualTo("OK");
+                assertThat(writer.callText("SET", "key", "0")).isEqualTo("OK");
                 set.node(1).process().signal("STOP");
-                assertThat(writer.say("SET", "key", "1")).isEqualTo("OK");
+                assertThat(writer.callText("SET", "key", "1")).isEqualTo("OK");
                 set.node(2).process().signal("STOP");
                 writer.send("SET", "key", "2");
                 assertThat(writer.poll(Duration.ofMillis(300))).isEmpty();
                 // A read of the uncommitted write waits too. A command that returns no data does not.
                 reader.send("GET", "key");
                 assertThat(reader.poll(Duration.ofMillis(100))).isEmpty();
-                assertThat(pinger.say("PING")).isEqualTo("PONG");
+                assertThat(pinger.callText("PING")).isEqualTo("PONG");
                 set.node(1).process().signal("CONT");
                 assertThat(writer.readText()).isEqualTo("OK");
                 assertThat(reader.readText()).isEqualTo("2");
@@ -99,7 +99,7 @@ final class QuorumIT {
                     assertThat(writer.readText()).isEqualTo("OK");
                 }
                 pipeline.join();
-                assertThat(admin.say("INFO", "stats")).contains("sync_full:2\r\n");
+                assertThat(admin.callText("INFO", "stats")).contains("sync_full:2\r\n");
             }
         }
     }
@@ -110,7 +110,7 @@ final class QuorumIT {
                 .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> {
                     try (Wire writer = master.client()) {
-                        assertThat(writer.say("SET", "key", "1")).isEqualTo("OK");
+                        assertThat(writer.callText("SET", "key", "1")).isEqualTo("OK");
                     }
                 });
     }
@@ -132,7 +132,7 @@ final class QuorumIT {
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(5400));
                 assertThat(writer.isClosedWithin(Duration.ofSeconds(5))).isTrue();
                 // The quorum is about to return, so the next write must not time out.
-                assertThat(late.say("CONFIG", "SET", "replicaset-quorum-timeout", LONG_TIMEOUT))
+                assertThat(late.callText("CONFIG", "SET", "replicaset-quorum-timeout", LONG_TIMEOUT))
                         .isEqualTo("OK");
                 late.send("SET", "key", "3");
                 assertThat(late.poll(AT_ONCE)).isEmpty();
@@ -143,13 +143,13 @@ final class QuorumIT {
             }
             set.node(1).await("offset", set.node(0).status("offset"));
             try (Wire client = set.node(1).client()) {
-                assertThat(client.say("GET", "key")).isEqualTo("3");
+                assertThat(client.callText("GET", "key")).isEqualTo("3");
             }
         }
     }
 
     @Test
-    void a_deposed_master_never_says_ok_to_what_its_successor_does_not_have() throws IOException {
+    void a_deposed_master_never_acknowledges_a_write_that_its_successor_lacks() throws IOException {
         try (MemberSet set = quorumSet(SHORT_TIMEOUT)) {
             set.elect(1, 0);
             set.awaitSynced(0);
@@ -165,7 +165,7 @@ final class QuorumIT {
             }
             set.awaitSynced(1);
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("GET", "key")).isEmpty();
+                assertThat(client.callText("GET", "key")).isEmpty();
             }
         }
     }
@@ -184,7 +184,7 @@ final class QuorumIT {
             try (Wire writer = set.node(0).client()) {
                 long began = System.nanoTime();
                 for (int i = 0; i < 20; i++) {
-                    assertThat(writer.say("SET", "key", Integer.toString(i))).isEqualTo("OK");
+                    assertThat(writer.callText("SET", "key", Integer.toString(i))).isEqualTo("OK");
                 }
                 // Each ack was forwarded immediately, not with the once-per-second ack.
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
@@ -220,7 +220,7 @@ final class QuorumIT {
             set.node(1).process().signal("STOP");
             try (Wire writer = set.node(0).client()) {
                 // The new node has the write, but it is not a voter, so its ack does not count.
-                assertThat(writer.say("SET", "key", "value")).isEqualTo(NO_QUORUM);
+                assertThat(writer.callText("SET", "key", "value")).isEqualTo(NO_QUORUM);
             }
             set.node(1).process().signal("CONT");
             set.node(2).await("offset", set.node(0).status("offset"));
@@ -240,10 +240,10 @@ final class QuorumIT {
                     var client = redis.client()) {
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(20))
-                        .until(() -> writer.say("WAIT", "3", "10").equals("3"));
+                        .until(() -> writer.callText("WAIT", "3", "10").equals("3"));
                 set.node(1).process().signal("STOP");
                 set.node(2).process().signal("STOP");
-                assertThat(writer.say("SET", "key", "value")).isEqualTo(NO_QUORUM);
+                assertThat(writer.callText("SET", "key", "value")).isEqualTo(NO_QUORUM);
                 // The write was replicated without waiting for the quorum, but arrives asynchronously.
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(20))

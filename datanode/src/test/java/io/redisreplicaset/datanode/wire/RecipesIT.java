@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,28 +34,28 @@ final class RecipesIT {
     }
 
     @Test
-    void a_failover_by_hand_goes_as_the_guides_of_the_days_of_slaves_tell_it() throws IOException {
+    void a_manual_failover_with_slaveof_works_as_old_guides_describe() throws IOException {
         try (NodeProcess old = serving("old");
                 NodeProcess next = serving("next");
                 NodeProcess other = serving("other")) {
-            enslave(next, old);
-            enslave(other, old);
+            makeReplica(next, old);
+            makeReplica(other, old);
             write(old, "before", 2);
             old.killAtOnce();
 
             try (Wire client = next.wire()) {
-                assertThat(client.say("slaveof", "no", "one")).isEqualTo("OK");
+                assertThat(client.callText("slaveof", "no", "one")).isEqualTo("OK");
             }
-            enslave(other, next);
+            makeReplica(other, next);
             try (NodeProcess back = serving("old")) {
-                enslave(back, next);
+                makeReplica(back, next);
                 write(next, "after", 2);
 
                 assertThat(next.info("connected_slaves")).isEqualTo("2");
                 assertThat(next.info("sync_partial_ok")).isEqualTo("1");
                 try (Wire client = back.wire()) {
-                    assertThat(client.say("exists", "before", "after")).isEqualTo("2");
-                    assertThat(client.say("info", "replication"))
+                    assertThat(client.callText("exists", "before", "after")).isEqualTo("2");
+                    assertThat(client.callText("info", "replication"))
                             .contains("role:slave", "slave_repl_offset:", "slave_priority:100", "slave_read_only:1");
                 }
             }
@@ -64,12 +64,12 @@ final class RecipesIT {
 
     private NodeProcess serving(String name) throws IOException {
         Path own = Files.createDirectories(directory.resolve(name));
-        return NodeProcess.serving(Wish.in(own, "--repl-diskless-sync-delay", "0"));
+        return NodeProcess.serving(LaunchOptions.in(own, "--repl-diskless-sync-delay", "0"));
     }
 
-    private static void enslave(NodeProcess replica, NodeProcess master) throws IOException {
+    private static void makeReplica(NodeProcess replica, NodeProcess master) throws IOException {
         try (Wire client = replica.wire()) {
-            assertThat(client.say("slaveof", "127.0.0.1", Integer.toString(master.port())))
+            assertThat(client.callText("slaveof", "127.0.0.1", Integer.toString(master.port())))
                     .isEqualTo("OK");
         }
         replica.awaitInfo("master_link_status", "up");
@@ -77,13 +77,13 @@ final class RecipesIT {
 
     private static void write(NodeProcess master, String key, int replicas) throws IOException {
         try (Wire client = master.wire()) {
-            assertThat(client.say("set", key, "1")).isEqualTo("OK");
-            assertThat(client.say("wait", Integer.toString(replicas), "0")).isEqualTo(Integer.toString(replicas));
+            assertThat(client.callText("set", key, "1")).isEqualTo("OK");
+            assertThat(client.callText("wait", Integer.toString(replicas), "0")).isEqualTo(Integer.toString(replicas));
         }
     }
 
     @Test
-    void a_file_of_the_days_of_slaves_starts_a_daemon_whose_files_lie_in_its_dir() throws IOException {
+    void a_legacy_config_starts_a_daemon_whose_files_are_in_its_dir() throws IOException {
         Path file = Files.writeString(directory.resolve("redis.conf"), """
                 daemonize yes
                 supervised no
@@ -101,9 +101,9 @@ final class RecipesIT {
                 list-max-ziplist-size -2
                 client-output-buffer-limit slave 256mb 64mb 60
                 """);
-        Wish wish = Wish.in(directory).withConfigFile(file);
+        LaunchOptions options = LaunchOptions.in(directory).withConfigFile(file);
 
-        try (NodeProcess first = NodeProcess.started(wish)) {
+        try (NodeProcess first = NodeProcess.started(options)) {
             assertThat(first.exitCode()).as(first.log()).isZero();
             ProcessHandle daemon = ProcessHandle.of(Long.parseLong(
                             Files.readString(directory.resolve("redis.pid")).strip()))

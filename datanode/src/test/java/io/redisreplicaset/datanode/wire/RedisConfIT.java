@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +40,9 @@ final class RedisConfIT {
         String[] inTheForeground = {"--daemonize", "no", "--logfile", "", "--pidfile", ""};
 
         try (NodeProcess node =
-                        NodeProcess.serving(Wish.in(directory, inTheForeground).withConfigFile(conf));
+                        NodeProcess.serving(LaunchOptions.in(directory, inTheForeground).withConfigFile(conf));
                 Wire wire = node.wire()) {
-            assertThat(wire.say("SET", "key", "value")).isEqualTo("OK");
+            assertThat(wire.callText("SET", "key", "value")).isEqualTo("OK");
             assertThat(node.log()).doesNotContain("no effect");
         }
     }
@@ -54,9 +54,9 @@ final class RedisConfIT {
         Path conf = Path.of("src/test/resources/config/shipped", release + ".conf");
 
         try (NodeProcess node =
-                        NodeProcess.serving(Wish.in(directory, "--pidfile", "").withConfigFile(conf.toAbsolutePath()));
+                        NodeProcess.serving(LaunchOptions.in(directory, "--pidfile", "").withConfigFile(conf.toAbsolutePath()));
                 Wire wire = node.wire()) {
-            assertThat(wire.say("SET", "key", "value")).isEqualTo("OK");
+            assertThat(wire.callText("SET", "key", "value")).isEqualTo("OK");
             assertThat(node.log().lines().filter(line -> line.contains("no effect")))
                     .allMatch(line -> line.contains("always-show-logo"));
         }

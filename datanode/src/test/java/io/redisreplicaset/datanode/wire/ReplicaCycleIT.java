@@ -24,7 +24,7 @@ final class ReplicaCycleIT {
             b.follow(a);
             c.follow(b);
             c.awaitSyncedWith(master);
-            toA.say("CLIENT", "KILL", "TYPE", "master");
+            toA.callText("CLIENT", "KILL", "TYPE", "master");
             master.awaitInfo("sync_partial_ok", "1");
             a.awaitSyncedWith(master);
             assertThat(a.log()).doesNotContain(" cycle");
@@ -33,8 +33,8 @@ final class ReplicaCycleIT {
 
             a.awaitLog("refusing a replication cycle");
             a.awaitInfo("master_link_status", "down");
-            toC.say("REPLICAOF", "NO", "ONE");
-            toC.say("SET", "key", "value");
+            toC.callText("REPLICAOF", "NO", "ONE");
+            toC.callText("SET", "key", "value");
             b.awaitSyncedWith(c);
             assertThat(b.digest()).isEqualTo(c.digest());
             assertThat(master.log()).as("Redis passes over a probe").doesNotContain("generated a reply");

@@ -22,24 +22,24 @@ final class ReplicaDiskErrorsIT {
             replica.follow(master);
             replica.awaitSyncedWith(master);
             Path obstacle = Files.createDirectory(directory.resolve("replica/dump.rdb"));
-            toReplica.say("CONFIG", "SET", "save", "3600 1", "replica-ignore-disk-write-errors", "yes");
-            toReplica.say("BGSAVE");
+            toReplica.callText("CONFIG", "SET", "save", "3600 1", "replica-ignore-disk-write-errors", "yes");
+            toReplica.callText("BGSAVE");
             replica.awaitInfo("rdb_last_bgsave_status", "err");
-            toMaster.say("INCR", "count");
+            toMaster.callText("INCR", "count");
             replica.awaitSyncedWith(master);
 
-            toReplica.say("CONFIG", "SET", "replica-ignore-disk-write-errors", "no");
-            toMaster.say("INCR", "count");
+            toReplica.callText("CONFIG", "SET", "replica-ignore-disk-write-errors", "no");
+            toMaster.callText("INCR", "count");
 
-            assertThat(toMaster.say("WAIT", "1", "200")).isEqualTo("0");
+            assertThat(toMaster.callText("WAIT", "1", "200")).isEqualTo("0");
             replica.awaitLog("Pausing replication from MASTER");
-            assertThat(toReplica.say("GET", "count")).isEqualTo("1");
-            toMaster.say("CONFIG", "SET", "min-replicas-to-write", "1", "min-replicas-max-lag", "2");
+            assertThat(toReplica.callText("GET", "count")).isEqualTo("1");
+            toMaster.callText("CONFIG", "SET", "min-replicas-to-write", "1", "min-replicas-max-lag", "2");
             master.awaitInfo("min_slaves_good_slaves", "0");
             Files.delete(obstacle);
-            toReplica.say("BGSAVE", "SCHEDULE");
+            toReplica.callText("BGSAVE", "SCHEDULE");
             replica.awaitSyncedWith(master);
-            assertThat(toReplica.say("GET", "count")).isEqualTo("2");
+            assertThat(toReplica.callText("GET", "count")).isEqualTo("2");
         }
     }
 }

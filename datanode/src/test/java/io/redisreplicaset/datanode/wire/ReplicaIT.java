@@ -102,55 +102,55 @@ final class ReplicaIT {
 
     @ParameterizedTest
     @EnumSource
-    void role_tells_who_follows_whom(Pairing pairing) throws IOException {
+    void role_reports_the_master_and_its_replicas(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server replica = pairing.replica.start(directory, "replica");
                 Wire toMaster = master.wire();
                 Wire toReplica = replica.wire()) {
-            assertThat(toMaster.say("ROLE")).isEqualTo("[master, 0, []]");
+            assertThat(toMaster.callText("ROLE")).isEqualTo("[master, 0, []]");
             replica.follow(master);
             replica.awaitSyncedWith(master);
             // Retry, because a replication ping can advance the offset between ROLE and INFO.
             Awaitility.await()
                     .atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(toReplica.say("ROLE"))
+                    .untilAsserted(() -> assertThat(toReplica.callText("ROLE"))
                             .isEqualTo("[slave, 127.0.0.1, " + master.port() + ", connected, "
                                     + replica.info("master_repl_offset") + "]"));
             Awaitility.await()
                     .atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(toMaster.say("ROLE"))
+                    .untilAsserted(() -> assertThat(toMaster.callText("ROLE"))
                             .matches("\\[master, \\d+, \\[\\[127.0.0.1, " + replica.port() + ", \\d+]]]"));
             master.killAtOnce();
             replica.awaitInfo("master_link_status", "down");
-            assertThat(toReplica.say("ROLE"))
+            assertThat(toReplica.callText("ROLE"))
                     .matches("\\[slave, 127.0.0.1, " + master.port() + ", (connect|connecting), -1]");
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void wait_counts_who_has_it(Pairing pairing) throws IOException {
+    void wait_counts_the_replicas_that_have_the_write(Pairing pairing) throws IOException {
         try (Server master = pairing.master.start(directory, "master");
                 Server one = pairing.replica.start(directory, "one");
                 Server two = pairing.replica.start(directory, "two");
                 Wire client = master.wire()) {
-            assertThat(client.say("WAIT", "0", "0")).isEqualTo("0");
-            assertThat(client.say("WAIT", "1", "50")).isEqualTo("0");
+            assertThat(client.callText("WAIT", "0", "0")).isEqualTo("0");
+            assertThat(client.callText("WAIT", "1", "50")).isEqualTo("0");
             one.follow(master);
             two.follow(master);
             one.awaitSyncedWith(master);
             two.awaitSyncedWith(master);
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
             two.signal("STOP");
-            client.say("SET", "key", "other");
+            client.callText("SET", "key", "other");
             // WAIT counts the running replica as soon as it acknowledges.
-            assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
-            assertThat(client.say("WAIT", "2", "300")).isEqualTo("1");
+            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+            assertThat(client.callText("WAIT", "2", "300")).isEqualTo("1");
             two.signal("CONT");
-            assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
+            assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
             try (Wire replica = one.wire()) {
-                assertThat(replica.say("WAIT", "1", "0"))
+                assertThat(replica.callText("WAIT", "1", "0"))
                         .isEqualTo("-ERR WAIT cannot be used with replica instances. Please also note that since"
                                 + " Redis 4.0 if a replica is configured to be writable (which is not the default)"
                                 + " writes to replicas are just local and are not propagated.");
@@ -165,11 +165,11 @@ final class ReplicaIT {
                 Wire client = replica.wire()) {
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            assertThat(client.say("SET", "key", "value"))
+            assertThat(client.callText("SET", "key", "value"))
                     .isEqualTo("-READONLY You can't write against a read only replica.");
-            client.say("CONFIG", "SET", "replica-read-only", "no");
-            assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
-            assertThat(client.say("GET", "key")).isEqualTo("value");
+            client.callText("CONFIG", "SET", "replica-read-only", "no");
+            assertThat(client.callText("SET", "key", "value")).isEqualTo("OK");
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
             // Local writes must not advance the replica's offset, or it would never match the master's again.
             replica.awaitSyncedWith(master);
         }
@@ -182,21 +182,21 @@ final class ReplicaIT {
                 Server replica = program.start(directory, "replica", "--replica-serve-stale-data", "no");
                 Wire client = replica.wire()) {
             try (Wire toMaster = master.wire()) {
-                toMaster.say("SET", "key", "value");
+                toMaster.callText("SET", "key", "value");
             }
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            assertThat(client.say("GET", "key")).isEqualTo("value");
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
             master.killAtOnce();
             replica.awaitInfo("master_link_status", "down");
             String down = "-MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.";
-            assertThat(client.say("GET", "key")).isEqualTo(down);
-            assertThat(client.say("PING")).isEqualTo(down);
-            assertThat(client.say("SYNC")).isEqualTo(down);
-            assertThat(client.say("ROLE")).startsWith("[slave");
-            client.say("CONFIG", "SET", "replica-serve-stale-data", "yes");
-            assertThat(client.say("GET", "key")).isEqualTo("value");
-            assertThat(client.say("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while not connected with my master");
+            assertThat(client.callText("GET", "key")).isEqualTo(down);
+            assertThat(client.callText("PING")).isEqualTo(down);
+            assertThat(client.callText("SYNC")).isEqualTo(down);
+            assertThat(client.callText("ROLE")).startsWith("[slave");
+            client.callText("CONFIG", "SET", "replica-serve-stale-data", "yes");
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
+            assertThat(client.callText("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while not connected with my master");
         }
     }
 
@@ -207,20 +207,20 @@ final class ReplicaIT {
                 Server replica = pairing.replica.start(directory, "replica");
                 Wire client = replica.wire();
                 Wire toMaster = master.wire()) {
-            toMaster.say("AUTH", "secret");
-            toMaster.say("SET", "key", "value");
-            client.say("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
+            toMaster.callText("AUTH", "secret");
+            toMaster.callText("SET", "key", "value");
+            client.callText("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));
             if (pairing.replica == Program.NODE) {
                 replica.awaitLog("MASTER refused to sync: -NOAUTH Authentication required.");
             }
-            client.say("CONFIG", "SET", "masterauth", "wrong");
+            client.callText("CONFIG", "SET", "masterauth", "wrong");
             replica.awaitLog("Unable to AUTH to MASTER: -WRONGPASS");
             assertThat(replica.log()).doesNotContain("secret").doesNotContain("wrong\n");
-            client.say("CONFIG", "SET", "masterauth", "secret");
+            client.callText("CONFIG", "SET", "masterauth", "secret");
             replica.awaitInfo("master_link_status", "up");
-            Awaitility.await().until(() -> client.say("GET", "key").equals("value"));
-            client.say("CONFIG", "SET", "masteruser", "default");
-            toMaster.say("CLIENT", "KILL", "TYPE", "replica");
+            Awaitility.await().until(() -> client.callText("GET", "key").equals("value"));
+            client.callText("CONFIG", "SET", "masteruser", "default");
+            toMaster.callText("CLIENT", "KILL", "TYPE", "replica");
             replica.awaitInfo("master_link_status", "up");
         }
     }
@@ -233,21 +233,21 @@ final class ReplicaIT {
                 Server replica = pairing.replica.start(directory, "replica");
                 Wire client = master.wire()) {
             String refusal = "-NOREPLICAS Not enough good replicas to write.";
-            assertThat(client.say("SET", "key", "value")).isEqualTo(refusal);
+            assertThat(client.callText("SET", "key", "value")).isEqualTo(refusal);
             replica.follow(master);
             Awaitility.await()
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> client.say("SET", "key", "value").equals("OK"));
+                    .until(() -> client.callText("SET", "key", "value").equals("OK"));
             master.awaitInfo("min_slaves_good_slaves", "1");
             replica.signal("STOP");
             Awaitility.await()
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> client.say("SET", "key", "value").equals(refusal));
-            assertThat(client.say("GET", "key")).isEqualTo("value");
+                    .until(() -> client.callText("SET", "key", "value").equals(refusal));
+            assertThat(client.callText("GET", "key")).isEqualTo("value");
             replica.signal("CONT");
             Awaitility.await()
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> client.say("SET", "key", "value").equals("OK"));
+                    .until(() -> client.callText("SET", "key", "value").equals("OK"));
         }
     }
 
@@ -255,39 +255,39 @@ final class ReplicaIT {
     @EnumSource
     void a_test_can_send_a_command_to_replicas_alone(Pairing pairing) throws IOException {
         attached(pairing, (master, replica, toMaster, toReplica) -> {
-            assertThat(toMaster.say("DEBUG", "REPLICATE", "SET", "key", "value"))
+            assertThat(toMaster.callText("DEBUG", "REPLICATE", "SET", "key", "value"))
                     .isEqualTo("OK");
             replica.awaitSyncedWith(master);
-            assertThat(toReplica.say("GET", "key")).isEqualTo("value");
-            assertThat(toMaster.say("GET", "key")).isEmpty();
+            assertThat(toReplica.callText("GET", "key")).isEqualTo("value");
+            assertThat(toMaster.callText("GET", "key")).isEmpty();
         });
     }
 
     @ParameterizedTest
     @EnumSource
-    void keys_expire_by_the_masters_word(Pairing pairing) throws IOException {
+    void only_the_master_deletes_expired_keys(Pairing pairing) throws IOException {
         attached(pairing, (master, replica, toMaster, toReplica) -> {
-            toMaster.say("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-            toMaster.say("SET", "key", "value", "PX", "200");
-            toMaster.say("SET", "stays", "value", "PX", "100000");
+            toMaster.callText("DEBUG", "SET-ACTIVE-EXPIRE", "0");
+            toMaster.callText("SET", "key", "value", "PX", "200");
+            toMaster.callText("SET", "stays", "value", "PX", "100000");
             replica.awaitSyncedWith(master);
             // The replica hides the expired key but does not delete it.
             Awaitility.await()
                     .atMost(Duration.ofSeconds(5))
-                    .until(() -> toReplica.say("GET", "key").isEmpty());
-            assertThat(toReplica.say("DBSIZE")).isEqualTo("2");
-            assertThat(toReplica.say("DEBUG", "OBJECT", "key")).startsWith("Value at:");
-            assertThat(toMaster.say("DBSIZE")).isEqualTo("2");
-            assertThat(toMaster.say("GET", "key")).isEmpty();
+                    .until(() -> toReplica.callText("GET", "key").isEmpty());
+            assertThat(toReplica.callText("DBSIZE")).isEqualTo("2");
+            assertThat(toReplica.callText("DEBUG", "OBJECT", "key")).startsWith("Value at:");
+            assertThat(toMaster.callText("DBSIZE")).isEqualTo("2");
+            assertThat(toMaster.callText("GET", "key")).isEmpty();
             replica.awaitSyncedWith(master);
-            assertThat(toReplica.say("DBSIZE")).isEqualTo("1");
+            assertThat(toReplica.callText("DBSIZE")).isEqualTo("1");
             assertThat(replica.digest()).isEqualTo(master.digest());
-            toMaster.say("SET", "key", "value", "PX", "50");
-            toMaster.say("DEBUG", "SET-ACTIVE-EXPIRE", "1");
+            toMaster.callText("SET", "key", "value", "PX", "50");
+            toMaster.callText("DEBUG", "SET-ACTIVE-EXPIRE", "1");
             Awaitility.await()
                     .atMost(Duration.ofSeconds(5))
-                    .until(() -> toReplica.say("DBSIZE").equals("1")
-                            && toMaster.say("DBSIZE").equals("1"));
+                    .until(() -> toReplica.callText("DBSIZE").equals("1")
+                            && toMaster.callText("DBSIZE").equals("1"));
         });
     }
 
@@ -296,25 +296,25 @@ final class ReplicaIT {
     void replicaof_is_answered_as_a_real_server_answers(Program program) throws IOException {
         try (Server server = program.start(directory, "server");
                 Wire client = server.wire()) {
-            assertThat(client.say("REPLICAOF", "NO", "ONE")).isEqualTo("OK");
-            assertThat(client.say("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK");
-            assertThat(client.say("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK Already connected to specified master");
-            assertThat(client.say("REPLICAOF", "127.0.0.1", "65536")).isEqualTo("-ERR Invalid master port");
-            assertThat(client.say("REPLICAOF", "127.0.0.1", "port")).isEqualTo("-ERR Invalid master port");
-            assertThat(client.say("SLAVEOF", "no", "one")).isEqualTo("OK");
-            assertThat(client.say("PSYNC", "?", "x")).isEqualTo("-ERR value is not an integer or out of range");
-            assertThat(client.say("REPLCONF", "listening-port", "x"))
+            assertThat(client.callText("REPLICAOF", "NO", "ONE")).isEqualTo("OK");
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK");
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK Already connected to specified master");
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "65536")).isEqualTo("-ERR Invalid master port");
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "port")).isEqualTo("-ERR Invalid master port");
+            assertThat(client.callText("SLAVEOF", "no", "one")).isEqualTo("OK");
+            assertThat(client.callText("PSYNC", "?", "x")).isEqualTo("-ERR value is not an integer or out of range");
+            assertThat(client.callText("REPLCONF", "listening-port", "x"))
                     .isEqualTo("-ERR value is not an integer or out of range");
-            assertThat(client.say("REPLCONF", "nonsense", "1"))
+            assertThat(client.callText("REPLCONF", "nonsense", "1"))
                     .isEqualTo("-ERR Unrecognized REPLCONF option: nonsense");
-            assertThat(client.say("REPLCONF", "listening-port")).isEqualTo("-ERR syntax error");
-            assertThat(client.say("REPLCONF", "capa", "eof", "capa", "what-is-that"))
+            assertThat(client.callText("REPLCONF", "listening-port")).isEqualTo("-ERR syntax error");
+            assertThat(client.callText("REPLCONF", "capa", "eof", "capa", "what-is-that"))
                     .isEqualTo("OK");
-            assertThat(client.say("REPLCONF", "rdb-filter-only", "keys"))
+            assertThat(client.callText("REPLCONF", "rdb-filter-only", "keys"))
                     .isEqualTo("-ERR Unsupported rdb-filter-only option: keys");
-            assertThat(client.say("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("OK");
-            assertThat(client.say("WAIT", "1", "-1")).isEqualTo("-ERR timeout is negative");
-            assertThat(client.say("WAIT", "x", "1")).isEqualTo("-ERR value is not an integer or out of range");
+            assertThat(client.callText("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("OK");
+            assertThat(client.callText("WAIT", "1", "-1")).isEqualTo("-ERR timeout is negative");
+            assertThat(client.callText("WAIT", "x", "1")).isEqualTo("-ERR value is not an integer or out of range");
             // REPLCONF ACK from a client that is not a replica is ignored and gets no reply.
             client.send("REPLCONF", "ACK", "1").send("PING");
             assertThat(client.readText()).isEqualTo("PONG");

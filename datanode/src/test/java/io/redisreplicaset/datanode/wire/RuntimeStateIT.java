@@ -75,7 +75,7 @@ final class RuntimeStateIT {
             try (Wire listener = leaf.client();
                     Wire client = leaf.client()) {
                 listener.call("SUBSCRIBE", "__keyevent@0__:expired");
-                assertThat(client.say("EVALSHA", ScriptEngine.digest(LOADED), "0"))
+                assertThat(client.callText("EVALSHA", ScriptEngine.digest(LOADED), "0"))
                         .isEqualTo("2");
                 client.call("SET", "session", "1", "PX", "1");
                 assertThat(listener.readText()).contains("session");

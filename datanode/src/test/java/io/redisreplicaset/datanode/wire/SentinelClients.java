@@ -61,7 +61,7 @@ final class SentinelClients implements AutoCloseable {
 
     static void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(Server.PATIENCE)
+                .atMost(Server.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .ignoreExceptions()
                 .until(condition);
@@ -102,6 +102,6 @@ final class SentinelClients implements AutoCloseable {
         jedis.close();
         lettuce.close();
         masterReplica.close();
-        lettuceClient.shutdown(Duration.ZERO, Server.PATIENCE);
+        lettuceClient.shutdown(Duration.ZERO, Server.TIMEOUT);
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class SentinelIT {
     private Server sentinel(String name, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(name), "requirepass " + PASSWORD + "\n" + text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        started.add(NodeProcess.serving(Wish.in(directory, "--sentinel").withConfigFile(file)));
+        started.add(NodeProcess.serving(LaunchOptions.in(directory, "--sentinel").withConfigFile(file)));
         return started.getLast();
     }
 
@@ -72,8 +72,8 @@ final class SentinelIT {
         }
 
         SentinelClients.assertAllWrote("after", replica.port());
-        String told = "m leader start 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port() + "\n";
-        await(() -> Files.readString(directory.resolve("told")).equals(told));
+        String expectedArguments = "m leader start 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port() + "\n";
+        await(() -> Files.readString(directory.resolve("told")).equals(expectedArguments));
         Path file = directory.resolve("sentinel.conf");
         assertThat(Files.readAllLines(file)).contains("sentinel monitor m 127.0.0.1 " + replica.port() + " 1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -120,18 +120,18 @@ final class SentinelIT {
     }
 
     @Test
-    void a_sentinel_has_users_and_leaves_the_data_in_its_folder_alone() throws IOException {
+    void a_sentinel_has_users_and_leaves_the_data_in_its_directory_alone() throws IOException {
         Path snapshot = Files.writeString(directory.resolve("dump.rdb"), "of a server");
         Server sentinel = sentinel("sentinel.conf", "appendonly yes\nuser app on >secret +sentinel|masters\n");
 
         try (Wire wire = sentinel.wire()) {
-            assertThat(wire.say("SENTINEL", "MASTERS")).contains("NOAUTH");
-            wire.say("AUTH", "app", "secret");
-            assertThat(wire.say("SENTINEL", "MASTERS")).isEqualTo("[]");
-            assertThat(wire.say("SENTINEL", "RESET", "*")).contains("NOPERM");
-            assertThat(wire.say("HELLO", "3", "AUTH", "default", PASSWORD)).contains("mode, sentinel");
-            assertThat(wire.say("SET", "key", "value")).contains("unknown command");
-            assertThat(wire.say("COMMAND", "DOCS")).contains("sentinel|ckquorum");
+            assertThat(wire.callText("SENTINEL", "MASTERS")).contains("NOAUTH");
+            wire.callText("AUTH", "app", "secret");
+            assertThat(wire.callText("SENTINEL", "MASTERS")).isEqualTo("[]");
+            assertThat(wire.callText("SENTINEL", "RESET", "*")).contains("NOPERM");
+            assertThat(wire.callText("HELLO", "3", "AUTH", "default", PASSWORD)).contains("mode, sentinel");
+            assertThat(wire.callText("SET", "key", "value")).contains("unknown command");
+            assertThat(wire.callText("COMMAND", "DOCS")).contains("sentinel|ckquorum");
             wire.send("SHUTDOWN", "SAVE");
             sentinel.awaitExit();
         }

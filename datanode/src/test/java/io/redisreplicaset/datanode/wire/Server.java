@@ -12,7 +12,7 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /// A server process: a data node, Redis or Valkey.
 public interface Server extends AutoCloseable {
-    Duration PATIENCE = Duration.ofSeconds(60);
+    Duration TIMEOUT = Duration.ofSeconds(60);
 
     int port();
 
@@ -29,7 +29,7 @@ public interface Server extends AutoCloseable {
     void close();
 
     default Jedis client() {
-        return new Jedis("127.0.0.1", port(), (int) PATIENCE.toMillis());
+        return new Jedis("127.0.0.1", port(), (int) TIMEOUT.toMillis());
     }
 
     default Wire wire() {
@@ -63,7 +63,7 @@ public interface Server extends AutoCloseable {
 
     default void awaitLog(String phrase) {
         Awaitility.await("log of the server: " + phrase)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> log().contains(phrase) || !isAlive());
         if (!log().contains(phrase)) {
@@ -94,7 +94,7 @@ public interface Server extends AutoCloseable {
 
     default void awaitInfo(String name, String value) {
         Awaitility.await(name + " is " + value)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> info(name).equals(value));
     }
@@ -110,7 +110,7 @@ public interface Server extends AutoCloseable {
     default void awaitSyncedWith(Server master) {
         awaitInfo("master_link_status", "up");
         Awaitility.await("replica at the offset of its master")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> info("master_repl_offset").equals(master.info("master_repl_offset")));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class SetTlsIT {
     private SSLSocketFactory certified;
 
     private record Node(String name, NodeProcess process, int masterPort, int sentinelPort, Wire control) {
-        Status steer(String... words) {
+        Status callReplicaset(String... words) {
             List<String> all = new ArrayList<>(List.of("REPLICASET"));
             all.addAll(List.of(words));
             return Status.of(control.call(all.toArray(String[]::new)));
@@ -71,9 +71,9 @@ final class SetTlsIT {
         all.addAll(List.of("--repl-diskless-sync-delay", "0", "--replicaset-isolation", "keep-writing"));
         all.addAll(List.of(more));
         NodeProcess process = NodeProcess.serving(
-                Wish.in(Files.createDirectory(directory.resolve(name)), all.toArray(String[]::new)));
+                LaunchOptions.in(Files.createDirectory(directory.resolve(name)), all.toArray(String[]::new)));
         nodes.add(new Node(name, process, masterPort, sentinelPort, connect(mode, process.port())));
-        assertThat(nodes.getLast().control.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
+        assertThat(nodes.getLast().control.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
                 .isEqualTo("OK");
         return nodes.getLast();
     }
@@ -83,14 +83,14 @@ final class SetTlsIT {
     }
 
     private static void join(Node master, Node replica) {
-        master.control.say("REPLICASET", "PEERS", SET, replica.name, "127.0.0.1", replica.port());
-        replica.control.say("REPLICASET", "PEERS", SET, master.name, "127.0.0.1", master.port());
-        String voter = master.steer("FENCE", SET, "1", "test").text("nodeId");
-        master.steer("PROMOTE", SET, "1", "test", "1", voter);
-        replica.steer("FOLLOW", SET, "1", "127.0.0.1", master.port());
-        await(() -> replica.steer("STATUS").text("synced").equals("1"));
+        master.control.callText("REPLICASET", "PEERS", SET, replica.name, "127.0.0.1", replica.port());
+        replica.control.callText("REPLICASET", "PEERS", SET, master.name, "127.0.0.1", master.port());
+        String voter = master.callReplicaset("FENCE", SET, "1", "test").text("nodeId");
+        master.callReplicaset("PROMOTE", SET, "1", "test", "1", voter);
+        replica.callReplicaset("FOLLOW", SET, "1", "127.0.0.1", master.port());
+        await(() -> replica.callReplicaset("STATUS").text("synced").equals("1"));
         for (Node each : List.of(master, replica)) {
-            await(() -> each.steer("STATUS").rows("peers").getFirst().get(3).equals("1"));
+            await(() -> each.callReplicaset("STATUS").rows("peers").getFirst().get(3).equals("1"));
         }
     }
 
@@ -101,26 +101,26 @@ final class SetTlsIT {
         join(both.getFirst(), both.getLast());
         int masterPort = both.getFirst().masterPort;
         try (Wire sentinel = connect("required", both.getFirst().sentinelPort)) {
-            assertThat(sentinel.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+            assertThat(sentinel.callText("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
                     .isEqualTo("[127.0.0.1, " + masterPort + "]");
         }
 
         try (Wire client = connect("required", masterPort)) {
-            assertThat(client.say("ROLE")).startsWith("[master");
-            assertThat(client.say("SELECT", "3")).isEqualTo("OK");
+            assertThat(client.callText("ROLE")).startsWith("[master");
+            assertThat(client.callText("SELECT", "3")).isEqualTo("OK");
             for (int round = 1; round <= 3; round++) {
                 Node from = both.get((round - 1) % 2);
                 Node to = both.get(round % 2);
                 String epoch = Integer.toString(round + 1);
-                from.steer("PAUSE", SET, "60000");
-                await(() -> to.steer("STATUS").number("offset")
-                        == from.steer("STATUS").number("offset"));
+                from.callReplicaset("PAUSE", SET, "60000");
+                await(() -> to.callReplicaset("STATUS").number("offset")
+                        == from.callReplicaset("STATUS").number("offset"));
                 client.send("APPEND", "k", "x".repeat(200_000));
 
-                from.steer("FENCE", SET, epoch, "test");
-                String voter = to.steer("FENCE", SET, epoch, "test").text("nodeId");
-                to.steer("PROMOTE", SET, epoch, "test", "1", voter);
-                from.steer("FOLLOW", SET, epoch, "127.0.0.1", to.port());
+                from.callReplicaset("FENCE", SET, epoch, "test");
+                String voter = to.callReplicaset("FENCE", SET, epoch, "test").text("nodeId");
+                to.callReplicaset("PROMOTE", SET, epoch, "test", "1", voter);
+                from.callReplicaset("FOLLOW", SET, epoch, "127.0.0.1", to.port());
 
                 assertThat(client.readText()).isEqualTo(Integer.toString(round * 200_000));
             }
@@ -134,41 +134,41 @@ final class SetTlsIT {
         join(from, to);
 
         try (Wire client = connect("required", from.masterPort)) {
-            assertThat(client.say("INCR", "n")).isEqualTo("1");
+            assertThat(client.callText("INCR", "n")).isEqualTo("1");
             long before = connectionsOf(to);
-            from.steer("EXPECT", SET, "127.0.0.1", to.port());
-            from.steer("EXPECT", SET, "127.0.0.1", to.port());
+            from.callReplicaset("EXPECT", SET, "127.0.0.1", to.port());
+            from.callReplicaset("EXPECT", SET, "127.0.0.1", to.port());
             // One connection for replication and one for the client.
             await(() -> connectionsOf(to) == before + 2);
-            from.steer("PAUSE", SET, "60000");
+            from.callReplicaset("PAUSE", SET, "60000");
             await(() ->
-                    to.steer("STATUS").number("offset") == from.steer("STATUS").number("offset"));
+                    to.callReplicaset("STATUS").number("offset") == from.callReplicaset("STATUS").number("offset"));
             client.send("INCR", "n");
 
-            from.steer("FENCE", SET, "2", "test");
-            to.steer(
+            from.callReplicaset("FENCE", SET, "2", "test");
+            to.callReplicaset(
                     "PROMOTE",
                     SET,
                     "2",
                     "test",
                     "1",
-                    to.steer("FENCE", SET, "2", "test").text("nodeId"));
-            from.steer("FOLLOW", SET, "2", "127.0.0.1", to.port());
+                    to.callReplicaset("FENCE", SET, "2", "test").text("nodeId"));
+            from.callReplicaset("FOLLOW", SET, "2", "127.0.0.1", to.port());
 
             assertThat(client.readText()).isEqualTo("2");
-            await(() -> from.steer("STATUS").text("synced").equals("1"));
+            await(() -> from.callReplicaset("STATUS").text("synced").equals("1"));
             assertThat(connectionsOf(to)).isEqualTo(before + 2);
         }
     }
 
     private static long connectionsOf(Node node) {
         return Long.parseLong(
-                node.control.say("INFO", "stats").replaceFirst("(?s).*total_connections_received:(\\d+).*", "$1"));
+                node.control.callText("INFO", "stats").replaceFirst("(?s).*total_connections_received:(\\d+).*", "$1"));
     }
 
     @ParameterizedTest
     @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
-    void neighbours_replicate_hear_each_other_and_pass_clients_on(String ofMaster, String ofReplica)
+    void adjacent_modes_replicate_exchange_heartbeats_and_proxy_clients(String ofMaster, String ofReplica)
             throws IOException {
         Node master = start(ofMaster);
         Node replica = start(ofReplica);
@@ -182,18 +182,18 @@ final class SetTlsIT {
             assertThat(client.send("SET", "k", large).send("GET", "k").readText())
                     .isEqualTo("OK");
             assertThat(client.readText()).isEqualTo(large);
-            assertThat(plain.say("STRLEN", "k")).isEqualTo("1000000");
-            await(() -> reader.say("STRLEN", "k").equals("1000000"));
-            await(() -> asker.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv").contains(master.port()));
+            assertThat(plain.callText("STRLEN", "k")).isEqualTo("1000000");
+            await(() -> reader.callText("STRLEN", "k").equals("1000000"));
+            await(() -> asker.callText("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv").contains(master.port()));
         }
-        assertThat(master.steer("STATUS").text("tlsCertificate"))
+        assertThat(master.callReplicaset("STATUS").text("tlsCertificate"))
                 .isEqualTo(ofMaster.equals("no") ? "" : pair.fingerprint());
-        assertThat(replica.steer("STATUS").texts("tlsAuthorities"))
+        assertThat(replica.callReplicaset("STATUS").texts("tlsAuthorities"))
                 .containsExactly(authority.own().fingerprint());
     }
 
     @Test
-    void more_clients_than_shake_hands_at_once_are_passed_on() throws IOException {
+    void more_clients_than_the_concurrent_handshake_limit_are_proxied() throws IOException {
         Node master = start("preferred");
         Node replica = start("preferred");
         join(master, replica);
@@ -211,20 +211,20 @@ final class SetTlsIT {
     }
 
     @Test
-    void nobody_gets_past_what_the_master_requires_by_way_of_a_replica() throws IOException {
+    void no_client_bypasses_the_masters_tls_requirements_through_a_replica() throws IOException {
         Node master = start("required");
         Node replica = start("preferred", "--tls-auth-clients", "no", "--io-threads", "2");
         join(master, replica);
 
         for (int port : List.of(master.process.port(), master.masterPort, master.sentinelPort, replica.masterPort)) {
             try (Wire plain = new Wire(port)) {
-                assertThat(plain.send("PING").everythingWithin(Server.PATIENCE)).isEqualTo(REFUSAL + "\r\n(closed)");
+                assertThat(plain.send("PING").everythingWithin(Server.TIMEOUT)).isEqualTo(REFUSAL + "\r\n(closed)");
             }
         }
         try (Wire anonymous = new Wire(authority.sockets(null).createSocket(), replica.masterPort);
                 Wire known = connect("required", master.masterPort)) {
-            assertThat(anonymous.say("PING")).startsWith("-NOTLS").endsWith("show a certificate");
-            assertThat(known.say("PING")).isEqualTo("PONG");
+            assertThat(anonymous.callText("PING")).startsWith("-NOTLS").endsWith("show a certificate");
+            assertThat(known.callText("PING")).isEqualTo("PONG");
         }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,15 +26,15 @@ final class SetUserIT {
         try (MemberSet set = MemberSet.start(directory, 1, "--requirepass", CLIENTS)) {
             set.elect(1, 0);
             try (Wire client = set.node(0).client()) {
-                assertThat(client.say("AUTH", CLIENTS)).isEqualTo("OK");
+                assertThat(client.callText("AUTH", CLIENTS)).isEqualTo("OK");
                 for (String[] command : List.of(
                         new String[] {"REPLICASET", "STATUS"},
                         new String[] {"REPLICASET", "WATCH"},
                         new String[] {"REPLICASET", "FENCE", MemberSet.SET_ID, "2", "client"})) {
-                    assertThat(client.say(command)).startsWith("-NOPERM").contains("AUTH replicaset <password>");
+                    assertThat(client.callText(command)).startsWith("-NOPERM").contains("AUTH replicaset <password>");
                 }
-                assertThat(client.say(INTRODUCTION.split(" "))).startsWith("-NOPERM");
-                assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
+                assertThat(client.callText(INTRODUCTION.split(" "))).startsWith("-NOPERM");
+                assertThat(client.callText("SET", "key", "value")).isEqualTo("OK");
             }
             assertThat(set.node(0).status("promisedEpoch")).isEqualTo("1");
         }
@@ -52,19 +52,19 @@ final class SetUserIT {
                 Wire node = set.node(0).peer();
                 Wire backup = set.node(0).client()) {
             set.elect(1, 0);
-            assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
+            assertThat(backup.callText("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
                     .isEqualTo("OK");
 
             assertRefused(operator, ofClients, ofNodes, "SYNC");
             assertRefused(node, ofClients, steering);
             assertRefused(backup, ofClients, steering, ofNodes);
-            assertThat(node.say("REPLICASET", "LATER")).startsWith("-ERR unknown subcommand");
+            assertThat(node.callText("REPLICASET", "LATER")).startsWith("-ERR unknown subcommand");
         }
     }
 
     private static void assertRefused(Wire user, String... lists) {
         for (String command : String.join(",", lists).split(",", -1)) {
-            assertThat(user.say(command.split(" "))).as(command).startsWith("-NOPERM");
+            assertThat(user.callText(command.split(" "))).as(command).startsWith("-NOPERM");
         }
     }
 
@@ -79,7 +79,7 @@ final class SetUserIT {
             try (Wire forger = set.node(0).client();
                     Wire backup = set.node(0).client();
                     Wire writer = set.node(0).client()) {
-                assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
+                assertThat(backup.callText("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
                         .isEqualTo("OK");
                 backup.send("SYNC");
                 forger.send("PSYNC", "?", "-1").readBytes("+FULLRESYNC".length());
@@ -102,17 +102,17 @@ final class SetUserIT {
         try (MemberSet set = MemberSet.start(directory, 2, "--slowlog-log-slower-than", "0");
                 Wire client = set.node(0).client();
                 Wire monitor = set.node(0).client()) {
-            monitor.say("MONITOR");
+            monitor.callText("MONITOR");
             set.elect(1, 0);
             set.awaitSynced(0);
             String command = Files.readString(
                     Path.of("/proc", Long.toString(set.node(0).process().pid()), "cmdline"));
             assertThat(List.of(
                             command,
-                            client.say("CONFIG", "GET", "*"),
-                            client.say("SLOWLOG", "GET", "-1"),
-                            client.say("CLIENT", "LIST"),
-                            client.say("INFO", "everything"),
+                            client.callText("CONFIG", "GET", "*"),
+                            client.callText("SLOWLOG", "GET", "-1"),
+                            client.callText("CLIENT", "LIST"),
+                            client.callText("INFO", "everything"),
                             set.node(0).process().log(),
                             set.node(1).process().log(),
                             monitor.everythingWithin(java.time.Duration.ofMillis(200))))
@@ -123,7 +123,7 @@ final class SetUserIT {
 
     @Test
     void a_member_without_the_password_does_not_start() throws IOException {
-        try (NodeProcess node = NodeProcess.started(Wish.in(
+        try (NodeProcess node = NodeProcess.started(LaunchOptions.in(
                 directory, "--replicaset-id", "set", "--replicaset-name", "kv-0", "--replicaset-password-file", ""))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
@@ -139,12 +139,12 @@ final class SetUserIT {
                 Wire client = set.node(0).client();
                 Wire replica = new Wire(redis.port())) {
             set.elect(1, 0);
-            client.say("AUTH", CLIENTS);
-            replica.say("CONFIG", "SET", "masterauth", CLIENTS);
-            replica.say("REPLICAOF", "127.0.0.1", Integer.toString(set.node(0).port()));
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "1", "20000")).isEqualTo("1");
-            assertThat(replica.say("GET", "key")).isEqualTo("value");
+            client.callText("AUTH", CLIENTS);
+            replica.callText("CONFIG", "SET", "masterauth", CLIENTS);
+            replica.callText("REPLICAOF", "127.0.0.1", Integer.toString(set.node(0).port()));
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
+            assertThat(replica.callText("GET", "key")).isEqualTo("value");
         }
     }
 
@@ -153,8 +153,8 @@ final class SetUserIT {
         try (MemberSet set = MemberSet.start(directory, 1, "--masterauth", "theirs");
                 PeerServer redis = PeerServer.start(Files.createDirectory(directory.resolve("redis")));
                 Wire client = new Wire(redis.port())) {
-            client.say("SET", "key", "value");
-            client.say("CONFIG", "SET", "requirepass", "theirs");
+            client.callText("SET", "key", "value");
+            client.callText("CONFIG", "SET", "requirepass", "theirs");
             assertThat(set.node(0)
                             .command("FOLLOW", MemberSet.SET_ID, "1", "127.0.0.1", Integer.toString(redis.port())))
                     .doesNotStartWith("-");

@@ -28,7 +28,7 @@ final class SlowReplicaIT {
 
     @ParameterizedTest(name = "repl-diskless-sync {0}, transport {1}")
     @CsvSource({"yes,epoll", "no,epoll", "yes,io_uring", "no,io_uring", "no,nio"})
-    void a_copy_may_take_longer_than_the_timeout(String diskless, String transport) throws IOException {
+    void a_full_sync_may_take_longer_than_the_timeout(String diskless, String transport) throws IOException {
         try (Server master = Program.NODE.start(
                         directory,
                         "master",
@@ -46,7 +46,7 @@ final class SlowReplicaIT {
             byte[] value = new byte[BYTES];
             new Random(1).nextBytes(value);
             client.set(SafeEncoder.encode("key"), value);
-            replica.say("REPLCONF", "capa", "eof", "capa", "psync2");
+            replica.callText("REPLCONF", "capa", "eof", "capa", "psync2");
             replica.send("PSYNC", "?", "-1");
             assertThat(replica.readText()).startsWith("FULLRESYNC ");
             int read = 0;

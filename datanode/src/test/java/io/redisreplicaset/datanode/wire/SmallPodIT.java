@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ final class SmallPodIT {
     Path directory = Path.of("");
 
     private NodeProcess node(String name) throws IOException {
-        return NodeProcess.serving(Wish.in(
+        return NodeProcess.serving(LaunchOptions.in(
                         Files.createDirectory(directory.resolve(name)),
                         "--save",
                         "",
@@ -54,8 +54,8 @@ final class SmallPodIT {
         String value = "x".repeat(12_000_000);
         assertReplicated(client -> {
             for (int i = 0; i < 2; i++) {
-                assertThat(client.say("SET", "expiring", value, "EX", "10000")).isEqualTo("OK");
-                assertThat(client.say("WAIT", "1", "0")).isEqualTo("1");
+                assertThat(client.callText("SET", "expiring", value, "EX", "10000")).isEqualTo("OK");
+                assertThat(client.callText("WAIT", "1", "0")).isEqualTo("1");
             }
         });
     }
@@ -63,19 +63,19 @@ final class SmallPodIT {
     @Test
     void a_script_that_changes_all_that_it_may_is_replicated() throws IOException {
         String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
-        assertReplicated(client -> assertThat(client.say("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
+        assertReplicated(client -> assertThat(client.callText("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
     }
 
     @Test
     void a_transaction_that_brings_too_much_is_refused_whole() throws IOException {
         String value = "x".repeat(100_000);
         assertReplicated(client -> {
-            client.say("MULTI");
+            client.callText("MULTI");
             for (int i = 0; i < 200; i++) {
-                client.say("SET", "key", value);
+                client.callText("SET", "key", value);
             }
-            assertThat(client.say("EXEC")).startsWith("-OOM the changes of this script");
-            assertThat(client.say("DBSIZE")).isEqualTo("0");
+            assertThat(client.callText("EXEC")).startsWith("-OOM the changes of this script");
+            assertThat(client.callText("DBSIZE")).isEqualTo("0");
         });
     }
 
@@ -85,11 +85,11 @@ final class SmallPodIT {
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
             for (int i = 0; i < 40; i++) {
-                client.say(push);
+                client.callText(push);
             }
 
-            assertThat(client.say("LPOS", "list", "1", "COUNT", "0")).startsWith("-ERR the reply is too large");
-            assertThat(client.say("LREM", "list", "0", "1")).isEqualTo("4000000");
+            assertThat(client.callText("LPOS", "list", "1", "COUNT", "0")).startsWith("-ERR the reply is too large");
+            assertThat(client.callText("LREM", "list", "0", "1")).isEqualTo("4000000");
         }
     }
 
@@ -98,25 +98,25 @@ final class SmallPodIT {
         String greedy = "local t for i = 1, 1e9 do t = {t} end";
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
-            assertThat(client.say("EVAL", greedy, "0")).contains("not enough memory");
+            assertThat(client.callText("EVAL", greedy, "0")).contains("not enough memory");
 
-            assertThat(client.say("EVAL", "return #string.rep('x', 1000)", "0")).isEqualTo("1000");
+            assertThat(client.callText("EVAL", "return #string.rep('x', 1000)", "0")).isEqualTo("1000");
         }
     }
 
     @Test
-    void strangers_leave_nothing_of_their_long_lines_on_the_heap() throws IOException {
-        List<Wire> strangers = new ArrayList<>();
+    void long_lines_of_unauthenticated_clients_do_not_stay_on_the_heap() throws IOException {
+        List<Wire> unauthenticated = new ArrayList<>();
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
-            client.say("CONFIG", "SET", "requirepass", "secret");
+            client.callText("CONFIG", "SET", "requirepass", "secret");
             for (int i = 0; i < 400; i++) {
-                strangers.add(new Wire(node.port()).sendText("DEL" + " a".repeat(16_384) + "\r\n"));
-                assertThat(strangers.getLast().readText()).contains("NOAUTH");
+                unauthenticated.add(new Wire(node.port()).sendText("DEL" + " a".repeat(16_384) + "\r\n"));
+                assertThat(unauthenticated.getLast().readText()).contains("NOAUTH");
             }
-            assertThat(client.say("AUTH", "secret")).isEqualTo("OK");
+            assertThat(client.callText("AUTH", "secret")).isEqualTo("OK");
         } finally {
-            strangers.forEach(Wire::close);
+            unauthenticated.forEach(Wire::close);
         }
     }
 
@@ -125,9 +125,9 @@ final class SmallPodIT {
         String element = "x".repeat(6_000_000);
 
         assertReplicated(client -> {
-            assertThat(client.say("XADD", "stream", "1-1", "field", element + element))
+            assertThat(client.callText("XADD", "stream", "1-1", "field", element + element))
                     .startsWith("-OOM 'xadd' is limited to");
-            assertThat(client.say("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
+            assertThat(client.callText("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
         });
     }
 
@@ -140,7 +140,7 @@ final class SmallPodIT {
     void a_word_as_long_as_the_largest_value_is_refused(String command, String refusal) throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
-            assertThat(client.say((command + " " + "X".repeat(12_000_000)).split(" ", -1)))
+            assertThat(client.callText((command + " " + "X".repeat(12_000_000)).split(" ", -1)))
                     .startsWith(refusal);
         }
     }
@@ -149,16 +149,16 @@ final class SmallPodIT {
     void long_keys_are_scanned_and_evicted_together() throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
-            client.say("CONFIG", "SET", "appendonly", "yes", "maxmemory-policy", "allkeys-lru");
+            client.callText("CONFIG", "SET", "appendonly", "yes", "maxmemory-policy", "allkeys-lru");
             await().until(() -> node.info("aof_rewrite_in_progress").equals("0"));
             for (int i = 0; i < 150; i++) {
-                assertThat(client.say("SET", i + "x".repeat(400_000), "1")).isEqualTo("OK");
+                assertThat(client.callText("SET", i + "x".repeat(400_000), "1")).isEqualTo("OK");
             }
-            assertThat(client.say("SCAN", "0", "COUNT", "1000").length()).isGreaterThan(4_000_000);
+            assertThat(client.callText("SCAN", "0", "COUNT", "1000").length()).isGreaterThan(4_000_000);
 
-            client.say("CONFIG", "SET", "maxmemory-eviction-tenacity", "100", "maxmemory", "1");
+            client.callText("CONFIG", "SET", "maxmemory-eviction-tenacity", "100", "maxmemory", "1");
 
-            await().until(() -> client.say("DBSIZE").equals("0"));
+            await().until(() -> client.callText("DBSIZE").equals("0"));
         }
     }
 
@@ -168,19 +168,19 @@ final class SmallPodIT {
         try (NodeProcess node = node("node");
                 Wire client = node.wire();
                 Wire holder = node.wire()) {
-            client.say("EVAL", filling, "0");
-            client.say("SETRANGE", "string", "12000000", "x");
-            for (int i = 0; holder.say("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
+            client.callText("EVAL", filling, "0");
+            client.callText("SETRANGE", "string", "12000000", "x");
+            for (int i = 0; holder.callText("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
                 // Repeat until the request budget is exhausted.
             }
 
-            assertThat(client.say("SMEMBERS", "set")).startsWith("-ERR the reply is too large");
-            assertThat(client.say("DUMP", "string").length()).isPositive();
-            assertThat(client.say("SORT", "set", "ALPHA")).startsWith("-ERR the value is too large");
-            assertThat(client.say("SPOP", "set", "5500")).startsWith("-OOM");
+            assertThat(client.callText("SMEMBERS", "set")).startsWith("-ERR the reply is too large");
+            assertThat(client.callText("DUMP", "string").length()).isPositive();
+            assertThat(client.callText("SORT", "set", "ALPHA")).startsWith("-ERR the value is too large");
+            assertThat(client.callText("SPOP", "set", "5500")).startsWith("-OOM");
 
-            holder.say("UNWATCH");
-            assertThat(client.say("SMEMBERS", "set").length()).isGreaterThan(11_000_000);
+            holder.callText("UNWATCH");
+            assertThat(client.callText("SMEMBERS", "set").length()).isGreaterThan(11_000_000);
         }
     }
 
@@ -189,14 +189,14 @@ final class SmallPodIT {
         String refusal = "-ERR ACL users and rules are limited to";
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
-            assertThat(client.say(("ACL SETUSER many" + " ()".repeat(300_000)).split(" ", -1)))
+            assertThat(client.callText(("ACL SETUSER many" + " ()".repeat(300_000)).split(" ", -1)))
                     .startsWith(refusal);
             String reply = "";
             for (int i = 0; i < 500; i++) {
-                reply = client.say("ACL", "SETUSER", "user" + i, "~" + "x".repeat(60_000));
+                reply = client.callText("ACL", "SETUSER", "user" + i, "~" + "x".repeat(60_000));
             }
             assertThat(reply).startsWith(refusal);
-            assertThat(client.say("ACL", "LIST")).contains("user user0 ");
+            assertThat(client.callText("ACL", "LIST")).contains("user user0 ");
         }
     }
 
@@ -216,23 +216,23 @@ final class SmallPodIT {
     }
 
     @Test
-    void strangers_can_not_take_the_room_for_requests_from_clients() throws IOException {
-        List<Wire> strangers = new ArrayList<>();
+    void unauthenticated_clients_cannot_exhaust_the_request_budget() throws IOException {
+        List<Wire> unauthenticated = new ArrayList<>();
         try (NodeProcess node = node("node");
                 Wire client = new Wire(node.port())) {
-            client.say("CONFIG", "SET", "requirepass", "secret");
+            client.callText("CONFIG", "SET", "requirepass", "secret");
             for (int i = 0; i < 400; i++) {
                 // Each connection reserves buffer space for the argument length that it announces.
-                strangers.add(new Wire(node.port()).sendText("*1\r\n$16384\r\n"));
+                unauthenticated.add(new Wire(node.port()).sendText("*1\r\n$16384\r\n"));
             }
 
             try (Wire last = new Wire(node.port())) {
-                assertThat(last.say("AUTH", "secret")).isEqualTo("OK");
-                await().until(() -> last.say("CLIENT", "LIST").lines().count() < 300);
-                assertThat(last.say("SET", "key", "x".repeat(1_000_000))).isEqualTo("OK");
+                assertThat(last.callText("AUTH", "secret")).isEqualTo("OK");
+                await().until(() -> last.callText("CLIENT", "LIST").lines().count() < 300);
+                assertThat(last.callText("SET", "key", "x".repeat(1_000_000))).isEqualTo("OK");
             }
         } finally {
-            strangers.forEach(Wire::close);
+            unauthenticated.forEach(Wire::close);
         }
     }
 }

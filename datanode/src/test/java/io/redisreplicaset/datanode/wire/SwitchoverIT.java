@@ -84,7 +84,7 @@ final class SwitchoverIT {
         /// so DBSIZE shows whether all executed writes have been acknowledged.
         boolean isHeldBy(Member paused) {
             try (Wire client = paused.client()) {
-                return client.say("DBSIZE").equals(Integer.toString(acked.size())) && waiting.get() == WRITERS;
+                return client.callText("DBSIZE").equals(Integer.toString(acked.size())) && waiting.get() == WRITERS;
             }
         }
 
@@ -161,9 +161,9 @@ final class SwitchoverIT {
             set.awaitSynced(master);
             try (Wire client = set.node(master).client()) {
                 for (Map.Entry<String, String> each : load.acked.entrySet()) {
-                    assertThat(client.say("GET", each.getKey())).isEqualTo(each.getValue());
+                    assertThat(client.callText("GET", each.getKey())).isEqualTo(each.getValue());
                 }
-                assertThat(client.say("INFO", "stats")).contains("sync_full:0");
+                assertThat(client.callText("INFO", "stats")).contains("sync_full:0");
             }
             assertThat(load.unknown).hasValue(0);
             assertThat(load.refusals.keySet())

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
-import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
@@ -42,9 +42,9 @@ final class TlsIT {
 
     /// A server with a TLS port. The test sends its own commands to the plaintext port.
     private record Secured(Server server, int tlsPort) {
-        String say(String... words) {
+        String callText(String... words) {
             try (Wire wire = server.wire()) {
-                return wire.say(words);
+                return wire.callText(words);
             }
         }
     }
@@ -101,21 +101,21 @@ final class TlsIT {
         try (Wire half = new Wire(node.tlsPort).sendBytes(new byte[] {22, 3, 1, 2, 0, 1});
                 Wire garbage = new Wire(node.tlsPort).sendText("\026AUTH a-password\r\n");
                 Wire plain = new Wire(node.tlsPort).send("PING")) {
-            assertThat(garbage.isClosedWithin(Server.PATIENCE)).isTrue();
-            assertThat(plain.everythingWithin(Server.PATIENCE)).isEqualTo("(closed)");
+            assertThat(garbage.isClosedWithin(Server.TIMEOUT)).isTrue();
+            assertThat(plain.everythingWithin(Server.TIMEOUT)).isEqualTo("(closed)");
             assertThat(redisCli(node.tlsPort, "PING")).isEqualTo("PONG");
             assertThat(ping(node.tlsPort, authority.sockets(pair))).isEqualTo("PONG");
             assertThatThrownBy(() -> ping(node.tlsPort, anonymous)).isInstanceOf(JedisConnectionException.class);
 
-            assertThat(node.say("CONFIG", "SET", "tls-auth-clients", "optional", "tls-protocols", "TLSv1.2"))
+            assertThat(node.callText("CONFIG", "SET", "tls-auth-clients", "optional", "tls-protocols", "TLSv1.2"))
                     .isEqualTo("OK");
-            assertThat(node.say("CONFIG", "SET", "tls-auth-clients", "yes", "tls-key-file", "/nowhere"))
+            assertThat(node.callText("CONFIG", "SET", "tls-auth-clients", "yes", "tls-key-file", "/nowhere"))
                     .endsWith("Unable to update TLS configuration. Check server logs.");
             assertThat(ping(node.tlsPort, anonymous)).isEqualTo("PONG");
             pair = Authority.in(directory, "stranger").issue("intruder");
             assertThat(redisCli(node.tlsPort, "PING")).doesNotContain("PONG");
 
-            assertThat(half.isClosedWithin(Server.PATIENCE)).isTrue();
+            assertThat(half.isClosedWithin(Server.TIMEOUT)).isTrue();
         }
         assertThat(node.server.log()).contains("tls-key-file /nowhere: No such file or directory");
     }
@@ -123,9 +123,9 @@ final class TlsIT {
     @Test
     void a_small_heap_lowers_maxclients_and_stalled_handshakes_give_way() throws IOException {
         int port = PeerServer.freePort();
-        started.add(NodeProcess.serving(Wish.in(directory, directives(port)).withJvmOptions("-Xmx48m")));
+        started.add(NodeProcess.serving(LaunchOptions.in(directory, directives(port)).withJvmOptions("-Xmx48m")));
         Secured node = new Secured(started.getLast(), port);
-        node.say("CONFIG", "SET", "loglevel", "verbose");
+        node.callText("CONFIG", "SET", "loglevel", "verbose");
         List<Wire> stalled = new ArrayList<>();
         for (int i = 0; i < 450; i++) {
             // Send a partial TLS record, and a complete record with a partial ClientHello.
@@ -141,21 +141,21 @@ final class TlsIT {
         node.server.awaitLog("while other connections are waiting");
         stalled.forEach(Wire::close);
         assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
-        assertThat(node.say("CONFIG", "SET", "maxclients", "2000"))
+        assertThat(node.callText("CONFIG", "SET", "maxclients", "2000"))
                 .contains("connections with TLS, got 2000. Raise the memory limit");
     }
 
     @Test
-    void closes_who_asks_for_new_keys_and_does_not_read_but_not_who_reads_late() throws IOException {
+    void closes_a_client_that_floods_key_updates_but_not_a_slow_reader() throws IOException {
         Secured node = start(Program.NODE);
         SSLSocketFactory sockets = authority.sockets(pair);
         try (SSLSocket flood = (SSLSocket) sockets.createSocket();
                 Wire late = new Wire(sockets.createSocket(), node.tlsPort);
                 Wire publisher = node.server.wire()) {
             String message = "x".repeat(16_384);
-            late.say("SUBSCRIBE", "news");
+            late.callText("SUBSCRIBE", "news");
             for (int i = 0; i < 800; i++) {
-                assertThat(publisher.say("PUBLISH", "news", message)).isEqualTo("1");
+                assertThat(publisher.callText("PUBLISH", "news", message)).isEqualTo("1");
             }
             flood.setReceiveBufferSize(1024);
             flood.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.tlsPort));
@@ -179,7 +179,7 @@ final class TlsIT {
         Secured node = start(Program.NODE);
         String value = "0123456789".repeat(500_000);
         try (Wire client = new Wire(authority.sockets(pair).createSocket(), node.tlsPort)) {
-            client.say("SET", "key", value);
+            client.callText("SET", "key", value);
 
             client.sendText("GET key\r\nQUIT\r\n");
 
@@ -193,19 +193,19 @@ final class TlsIT {
         Secured first = start(Program.REDIS);
         Secured node = start(Program.NODE, "--tls-cluster", "yes");
         Secured last = start(Program.REDIS);
-        first.say("DEBUG", "POPULATE", "20000", "key", "200");
+        first.callText("DEBUG", "POPULATE", "20000", "key", "200");
 
-        node.say("REPLICAOF", "127.0.0.1", Integer.toString(first.tlsPort));
+        node.callText("REPLICAOF", "127.0.0.1", Integer.toString(first.tlsPort));
         node.server.awaitSyncedWith(first.server);
-        last.say("REPLICAOF", "127.0.0.1", Integer.toString(node.tlsPort));
+        last.callText("REPLICAOF", "127.0.0.1", Integer.toString(node.tlsPort));
         last.server.awaitSyncedWith(node.server);
-        first.say("SET", "large", "x".repeat(3_000_000));
+        first.callText("SET", "large", "x".repeat(3_000_000));
         last.server.awaitSyncedWith(first.server);
 
         assertThat(List.of(node.server.digest(), last.server.digest())).containsOnly(first.server.digest());
         assertThat(first.server.info("slave0")).contains("port=" + node.tlsPort);
-        node.say("REPLICAOF", "NO", "ONE");
-        assertThat(node.say("MIGRATE", "127.0.0.1", Integer.toString(first.tlsPort), "large", "1", "60000"))
+        node.callText("REPLICAOF", "NO", "ONE");
+        assertThat(node.callText("MIGRATE", "127.0.0.1", Integer.toString(first.tlsPort), "large", "1", "60000"))
                 .isEqualTo("OK");
         assertThat(redisCli(first.tlsPort, "-n", "1", "STRLEN", "large")).isEqualTo("3000000");
     }
@@ -216,7 +216,7 @@ final class TlsIT {
         pair = Authority.in(directory, "stranger").issue("impostor");
         Secured impostor = start(Program.REDIS);
 
-        node.say("REPLICAOF", "127.0.0.1", Integer.toString(impostor.tlsPort));
+        node.callText("REPLICAOF", "127.0.0.1", Integer.toString(impostor.tlsPort));
 
         node.server.awaitLog("TLS failed with 127.0.0.1:" + impostor.tlsPort);
         assertThat(node.server.info("master_link_status")).isEqualTo("down");
@@ -241,7 +241,7 @@ final class TlsIT {
         Secured node = start(Program.NODE, "--admin-port", Integer.toString(adminPort));
         SSLSocketFactory sockets = authority.sockets(old);
         try (Wire open = new Wire(sockets.createSocket(), node.tlsPort)) {
-            assertThat(open.say("PING")).isEqualTo("PONG");
+            assertThat(open.callText("PING")).isEqualTo("PONG");
 
             mount(renewed.certificate(), old.key());
             node.server.awaitLog("the previous ones stay active");
@@ -252,7 +252,7 @@ final class TlsIT {
             X509Certificate shown = shownBy(node, sockets);
             long expiry = shown.getNotAfter().toInstant().getEpochSecond();
             assertThat(shown.getSubjectX500Principal()).hasToString("CN=renewed");
-            assertThat(open.say("INFO", "server")).contains("tls_certificate_expiry:" + expiry);
+            assertThat(open.callText("INFO", "server")).contains("tls_certificate_expiry:" + expiry);
             await(() -> metric(adminPort, "rrs_node_tls_certificate_expiry_timestamp_seconds") == expiry);
         }
     }
@@ -281,7 +281,7 @@ final class TlsIT {
         for (int port : ports) {
             Path file = Files.writeString(
                     directory.resolve(port + ".conf"), "sentinel monitor m 127.0.0.1 " + master.tlsPort + " 2\n");
-            started.add(NodeProcess.serving(Wish.in(directory, directives(port, "--port", "0", "--sentinel"))
+            started.add(NodeProcess.serving(LaunchOptions.in(directory, directives(port, "--port", "0", "--sentinel"))
                     .withConfigFile(file)));
         }
 
@@ -292,9 +292,9 @@ final class TlsIT {
     @Test
     void a_node_loads_nothing_of_tls_until_it_is_turned_on() throws IOException {
         Path classes = directory.resolve("classes.log");
-        started.add(NodeProcess.serving(Wish.in(directory).withJvmOptions("-Xlog:class+init:file=" + classes)));
+        started.add(NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xlog:class+init:file=" + classes)));
         Secured node = new Secured(started.getLast(), PeerServer.freePort());
-        assertThat(node.say("INFO")).doesNotContain("tls_");
+        assertThat(node.callText("INFO")).doesNotContain("tls_");
         assertThat(Files.readAllLines(classes))
                 .anyMatch(line -> line.contains("ClientSession"))
                 .noneMatch(line -> line.matches(".*Initializing '\\S*/(ssl|tls)/.*"));
@@ -302,7 +302,7 @@ final class TlsIT {
         List<String> words = new ArrayList<>(List.of("CONFIG", "SET"));
         List.of(directives(node.tlsPort)).forEach(word -> words.add(word.replaceFirst("^--", "")));
 
-        assertThat(node.say(words.toArray(String[]::new))).isEqualTo("OK");
+        assertThat(node.callText(words.toArray(String[]::new))).isEqualTo("OK");
         assertThat(redisCli(node.tlsPort, "PING")).isEqualTo("PONG");
     }
 }

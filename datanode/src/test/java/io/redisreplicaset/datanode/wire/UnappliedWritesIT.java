@@ -31,13 +31,13 @@ final class UnappliedWritesIT {
     void a_replica_never_acks_a_write_that_it_failed_to_apply() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
 
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
 
-            assertThat(client.say("WAIT", "1", "1000")).isEqualTo("0");
+            assertThat(client.callText("WAIT", "1", "1000")).isEqualTo("0");
             set.node(1)
                     .process()
                     .awaitLog("This node could not apply 'select' of its master: DB index is out of range");
@@ -54,10 +54,10 @@ final class UnappliedWritesIT {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             Member replica = set.node(1);
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "1", "30000")).isEqualTo("1");
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "1", "30000")).isEqualTo("1");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
             // This log line means that a full sync has started and failed.
             replica.process().awaitLog("reconnecting to MASTER in");
 
@@ -66,22 +66,22 @@ final class UnappliedWritesIT {
             replica.promote(2, MemberSet.COORDINATOR, 1, List.of(replica.nodeId()));
 
             try (Wire reader = replica.client()) {
-                assertThat(reader.say("GET", "key")).isEqualTo("value");
+                assertThat(reader.callText("GET", "key")).isEqualTo("value");
             }
         }
     }
 
     @Test
-    void a_replica_that_failed_copies_everything_and_is_intact_again() throws IOException {
+    void a_replica_that_failed_is_intact_again_after_a_full_sync() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
-            client.say("SET", "key", "value");
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
+            client.callText("SET", "key", "value");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
             set.node(1).await("intact", "0");
             // Full syncs also fail as long as database 9 has a key.
             set.node(1).process().awaitLog("reconnecting to MASTER in");
-            client.say("DEL", "only-here");
+            client.callText("DEL", "only-here");
             set.node(1).await("synced", "1");
             set.node(1).await("intact", "1");
             assertThat(set.node(1).process().digest())
@@ -95,8 +95,8 @@ final class UnappliedWritesIT {
     void no_restart_makes_a_replica_intact_that_failed() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
             set.node(1).await("intact", "0");
             set.node(1).process().signal("TERM");
             assertThat(set.node(1).process().exitCode()).isZero();
@@ -109,15 +109,15 @@ final class UnappliedWritesIT {
     void a_transaction_that_fails_half_way_leaves_nothing_behind() throws IOException {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
-            client.say("SET", "counter", "1");
-            client.say("MULTI");
-            client.say("INCR", "counter");
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
-            client.say("EXEC");
+            client.callText("SET", "counter", "1");
+            client.callText("MULTI");
+            client.callText("INCR", "counter");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
+            client.callText("EXEC");
             // The replica has already applied the INCR. It needs a full sync, or a retry would increment to 3.
             set.node(1).await("intact", "0");
-            client.say("DEL", "only-here");
+            client.callText("DEL", "only-here");
             set.node(1).await("synced", "1");
             assertThat(set.node(1).process().digest())
                     .isEqualTo(set.node(0).process().digest());
@@ -131,19 +131,19 @@ final class UnappliedWritesIT {
             Member last = set.add(directory);
             last.follow(1, set.node(1));
             last.await("synced", "1");
-            client.say("SET", "key", "value");
-            assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
-            client.say("SELECT", "9");
-            client.say("SET", "only-here", "value");
+            client.callText("SET", "key", "value");
+            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+            client.callText("SELECT", "9");
+            client.callText("SET", "only-here", "value");
             // The downstream replica is disconnected, so that it does not consider itself synced.
             last.await("synced", "0");
             try (Wire reader = last.client()) {
-                assertThat(reader.say("GET", "key")).isEqualTo("value");
-                assertThat(reader.say("GET", "only-here")).isEmpty();
+                assertThat(reader.callText("GET", "key")).isEqualTo("value");
+                assertThat(reader.callText("GET", "only-here")).isEmpty();
             }
-            client.say("DEL", "only-here");
-            client.say("SELECT", "0");
-            client.say("SET", "later", "value");
+            client.callText("DEL", "only-here");
+            client.callText("SELECT", "0");
+            client.callText("SET", "later", "value");
             last.process().awaitSyncedWith(set.node(0).process());
             assertThat(last.process().digest()).isEqualTo(set.node(0).process().digest());
         }
@@ -157,7 +157,7 @@ final class UnappliedWritesIT {
             set.node(0).command("FOLLOW", MemberSet.SET_ID, "1", "127.0.0.1", Integer.toString(redis.port()));
             set.node(0).await("synced", "1");
             client.set("key", "value");
-            replicateNews(client);
+            replicateUnknownCommand(client);
             set.node(0).process().awaitLog("This node could not apply 'news' of its master: unknown command 'NEWS'");
             set.node(0).await("synced", "1");
             assertThat(set.node(0).process().digest()).isEqualTo(redis.digest());
@@ -171,10 +171,10 @@ final class UnappliedWritesIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
-                client.say("SET", "set", TWO_MEGABYTES);
-                client.say("APPEND", "appended", TWO_MEGABYTES);
-                client.say("SETRANGE", "patched", "10", TWO_MEGABYTES);
-                assertThat(client.say("WAIT", "1", "10000")).isEqualTo("1");
+                client.callText("SET", "set", TWO_MEGABYTES);
+                client.callText("APPEND", "appended", TWO_MEGABYTES);
+                client.callText("SETRANGE", "patched", "10", TWO_MEGABYTES);
+                assertThat(client.callText("WAIT", "1", "10000")).isEqualTo("1");
             }
             assertThat(set.node(1).process().digest())
                     .isEqualTo(set.node(0).process().digest());
@@ -189,7 +189,7 @@ final class UnappliedWritesIT {
                 var client = redis.client()) {
             node.follow(redis);
             node.awaitSyncedWith(redis);
-            replicateNews(client);
+            replicateUnknownCommand(client);
             client.set("key", "value");
             node.awaitSyncedWith(redis);
             assertThat(node.info("unexpected_error_replies")).isEqualTo("1");
@@ -201,7 +201,7 @@ final class UnappliedWritesIT {
     }
 
     /// Replicates an unknown command, as a master of a later release might.
-    private static void replicateNews(Jedis master) {
+    private static void replicateUnknownCommand(Jedis master) {
         master.sendCommand(() -> SafeEncoder.encode("DEBUG"), "REPLICATE", "NEWS", "key", "value");
     }
 }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class UncommittedMessagesIT {
     private static final Duration SILENCE = Duration.ofMillis(200);
 
-    private static Doors doors;
+    private static MasterPortSet cluster;
     private static MemberSet set;
     private static long epoch;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        doors = new Doors(
+        cluster = new MasterPortSet(
                 directory,
                 3,
                 "--replicaset-durability",
@@ -33,12 +33,12 @@ final class UncommittedMessagesIT {
                 "60000",
                 "--replicaset-isolation",
                 "keep-writing");
-        set = doors.set;
+        set = cluster.set;
     }
 
     @AfterAll
     static void end() {
-        doors.close();
+        cluster.close();
     }
 
     @BeforeEach
@@ -54,7 +54,7 @@ final class UncommittedMessagesIT {
     }
 
     private static Wire subscribed(Wire client) {
-        assertThat(client.say("SUBSCRIBE", "news")).contains("subscribe");
+        assertThat(client.callText("SUBSCRIBE", "news")).contains("subscribe");
         return client;
     }
 
@@ -63,7 +63,7 @@ final class UncommittedMessagesIT {
         long before = set.node(0).number("offset");
         set.node(2).process().signal("STOP");
         publisher.send("PUBLISH", "news", message);
-        Awaitility.await().atMost(Doors.PATIENCE).until(() -> set.node(1).number("offset") > before);
+        Awaitility.await().atMost(MasterPortSet.TIMEOUT).until(() -> set.node(1).number("offset") > before);
     }
 
     @Test
@@ -95,7 +95,7 @@ final class UncommittedMessagesIT {
     @Test
     void a_carried_subscriber_gets_its_held_message_from_the_next_master() throws IOException {
         List<String> voters = set.voters();
-        try (Wire subscriber = subscribed(doors.client(0));
+        try (Wire subscriber = subscribed(cluster.client(0));
                 Wire publisher = set.node(0).client()) {
             publishUncommitted(publisher, "held");
             set.node(0).pause(60_000);
@@ -109,7 +109,7 @@ final class UncommittedMessagesIT {
             set.node(2).follow(epoch, set.node(1));
 
             assertThat(subscriber.readText()).contains("held");
-            assertThat(subscriber.say("PING")).contains("pong");
+            assertThat(subscriber.callText("PING")).contains("pong");
             set.awaitSynced(1);
         }
     }
@@ -118,14 +118,14 @@ final class UncommittedMessagesIT {
     void held_messages_count_against_the_output_buffer_limit() throws IOException {
         try (Wire subscriber = subscribed(set.node(0).client());
                 Wire publisher = set.node(0).client()) {
-            publisher.say("CONFIG", "SET", "client-output-buffer-limit", "pubsub 64kb 0 0");
+            publisher.callText("CONFIG", "SET", "client-output-buffer-limit", "pubsub 64kb 0 0");
 
             publishUncommitted(publisher, "x".repeat(100_000));
 
-            assertThat(subscriber.isClosedWithin(Doors.PATIENCE)).isTrue();
+            assertThat(subscriber.isClosedWithin(MasterPortSet.TIMEOUT)).isTrue();
             set.node(2).process().signal("CONT");
             assertThat(publisher.readText()).isEqualTo("1");
-            publisher.say("CONFIG", "SET", "client-output-buffer-limit", "pubsub 32mb 8mb 60");
+            publisher.callText("CONFIG", "SET", "client-output-buffer-limit", "pubsub 32mb 8mb 60");
         }
     }
 }

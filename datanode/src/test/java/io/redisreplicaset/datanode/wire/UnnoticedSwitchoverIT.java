@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
-import static io.redisreplicaset.datanode.wire.Doors.PATIENCE;
+import static io.redisreplicaset.datanode.wire.MasterPortSet.TIMEOUT;
 import static io.redisreplicaset.datanode.wire.SentinelClients.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,20 +63,20 @@ final class UnnoticedSwitchoverIT {
         resources.shutdown(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    private Doors set(String... more) throws IOException {
+    private MasterPortSet set(String... more) throws IOException {
         // Use long timeouts, so that late heartbeats and acks on a busy machine cause no rejected writes.
-        Stream<String> patient = Stream.of(
+        Stream<String> longTimeouts = Stream.of(
                 "--replicaset-durability=quorum",
                 "--replicaset-isolation-timeout=30000",
                 "--replicaset-quorum-timeout=30000");
-        String[] directives = Stream.concat(patient.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
+        String[] directives = Stream.concat(longTimeouts.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
                 .toArray(String[]::new);
-        Doors doors = new Doors(directory, 3, directives);
-        doors.awaitHeartbeats();
-        doors.set.elect(1, 0);
-        doors.set.awaitSynced(0);
-        service = doors.ports.getFirst();
-        return doors;
+        MasterPortSet cluster = new MasterPortSet(directory, 3, directives);
+        cluster.awaitHeartbeats();
+        cluster.set.elect(1, 0);
+        cluster.set.awaitSynced(0);
+        service = cluster.ports.getFirst();
+        return cluster;
     }
 
     private JedisPool pool(GenericObjectPoolConfig<Jedis> config) {
@@ -85,22 +85,22 @@ final class UnnoticedSwitchoverIT {
                 new redis.clients.jedis.HostAndPort("service", 6379),
                 DefaultJedisClientConfig.builder()
                         .hostAndPortMapper(_ -> new redis.clients.jedis.HostAndPort("127.0.0.1", service))
-                        .timeoutMillis((int) PATIENCE.toMillis())
+                        .timeoutMillis((int) TIMEOUT.toMillis())
                         .database(2)
                         .build()));
         return pools.getLast();
     }
 
-    private static Counting incrementing(String name, JedisPool pool) {
-        return new Counting(name, () -> {
+    private static CounterClient incrementing(String name, JedisPool pool) {
+        return new CounterClient(name, () -> {
             try (Jedis jedis = pool.getResource()) {
                 return new long[] {jedis.incr(name)};
             }
         });
     }
 
-    private static Counting transacting(String name, JedisPool pool) {
-        return new Counting(name, () -> {
+    private static CounterClient transacting(String name, JedisPool pool) {
+        return new CounterClient(name, () -> {
             try (Jedis jedis = pool.getResource();
                     Transaction both = jedis.multi()) {
                 both.incr(name);
@@ -110,9 +110,9 @@ final class UnnoticedSwitchoverIT {
         });
     }
 
-    private Counting pipelining(String name) {
+    private CounterClient pipelining(String name) {
         RedisAsyncCommands<String, String> commands = lettuce.connect().async();
-        return new Counting(name, () -> {
+        return new CounterClient(name, () -> {
             List<RedisFuture<Long>> replies =
                     Stream.generate(() -> commands.incr(name)).limit(PIPELINE).toList();
             return replies.stream()
@@ -121,9 +121,9 @@ final class UnnoticedSwitchoverIT {
         });
     }
 
-    private static Counting publishing(JedisPool pool) {
+    private static CounterClient publishing(JedisPool pool) {
         AtomicLong number = new AtomicLong();
-        return new Counting("Jedis pool, PUBLISH", () -> {
+        return new CounterClient("Jedis pool, PUBLISH", () -> {
             try (Jedis jedis = pool.getResource()) {
                 jedis.publish("numbers", Long.toString(number.incrementAndGet()));
                 return new long[] {number.get()};
@@ -132,31 +132,31 @@ final class UnnoticedSwitchoverIT {
     }
 
     private Queue<Long> subscribe() {
-        Queue<Long> heard = new ConcurrentLinkedQueue<>();
+        Queue<Long> received = new ConcurrentLinkedQueue<>();
         StatefulRedisPubSubConnection<String, String> subscriber = lettuce.connectPubSub();
         subscriber.addListener(new RedisPubSubAdapter<>() {
             @Override
             public void message(String channel, String message) {
-                heard.add(Long.parseLong(message));
+                received.add(Long.parseLong(message));
             }
         });
         subscriber.sync().subscribe("numbers");
-        return heard;
+        return received;
     }
 
     @Test
-    void nobody_notices_ten_switchovers() throws IOException, InterruptedException {
+    void no_client_notices_ten_switchovers() throws IOException, InterruptedException {
         lettuce.setOptions(ClientOptions.builder()
                 .protocolVersion(ProtocolVersion.RESP3)
                 .autoReconnect(false)
                 .build());
         GenericObjectPoolConfig<Jedis> keepsNone = new GenericObjectPoolConfig<>();
         keepsNone.setMaxIdle(0);
-        try (Doors doors = set()) {
+        try (MasterPortSet cluster = set()) {
             JedisPool pool = pool(new GenericObjectPoolConfig<>());
             pool.addObjects(3);
-            Queue<Long> heard = subscribe();
-            List<Counting> all = List.of(
+            Queue<Long> received = subscribe();
+            List<CounterClient> all = List.of(
                     publishing(pool),
                     incrementing("Jedis pool, INCR", pool),
                     transacting("Jedis pool, MULTI", pool),
@@ -164,22 +164,22 @@ final class UnnoticedSwitchoverIT {
                     pipelining("Lettuce, RESP3, pipelined"));
             for (int round = 0; round < SWITCHOVERS; round++) {
                 int target = (round + 1) % 3;
-                service = doors.ports.get(target);
-                all.forEach(Counting::awaitProgress);
-                doors.holdWrites(round % 3, target);
-                doors.set.elect(round + 2, target);
-                doors.set.awaitSynced(target);
+                service = cluster.ports.get(target);
+                all.forEach(CounterClient::awaitProgress);
+                cluster.holdWrites(round % 3, target);
+                cluster.set.elect(round + 2, target);
+                cluster.set.awaitSynced(target);
             }
-            all.forEach(Counting::awaitProgress);
-            for (Counting each : all) {
+            all.forEach(CounterClient::awaitProgress);
+            for (CounterClient each : all) {
                 each.stop(0);
             }
 
             long published = all.getFirst().count();
-            await(() -> heard.contains(published));
-            assertThat(List.copyOf(heard))
+            await(() -> received.contains(published));
+            assertThat(List.copyOf(received))
                     .isEqualTo(LongStream.rangeClosed(1, published).boxed().toList());
-            assertThat(doors.passing(2)).as("no way has grown by a node").isZero();
+            assertThat(cluster.proxiedClients(2)).as("no way has grown by a node").isZero();
         }
     }
 
@@ -190,21 +190,21 @@ final class UnnoticedSwitchoverIT {
             throws IOException, InterruptedException {
         GenericObjectPoolConfig<Jedis> testing = new GenericObjectPoolConfig<>();
         testing.setTestOnBorrow(true);
-        try (Doors doors = set("--io-threads", "2", "--shutdown-timeout", "60")) {
-            Counting plain = incrementing("end of the node, Jedis pool", pool(new GenericObjectPoolConfig<>()));
-            Counting tested = incrementing("end of the node, Jedis pool with testOnBorrow", pool(testing));
-            Counting resending = pipelining("end of the node, Lettuce");
-            List.of(plain, tested, resending).forEach(Counting::awaitProgress);
-            Member leaving = doors.set.node(0);
-            service = doors.ports.get(1);
+        try (MasterPortSet cluster = set("--io-threads", "2", "--shutdown-timeout", "60")) {
+            CounterClient plain = incrementing("end of the node, Jedis pool", pool(new GenericObjectPoolConfig<>()));
+            CounterClient tested = incrementing("end of the node, Jedis pool with testOnBorrow", pool(testing));
+            CounterClient resending = pipelining("end of the node, Lettuce");
+            List.of(plain, tested, resending).forEach(CounterClient::awaitProgress);
+            Member leaving = cluster.set.node(0);
+            service = cluster.ports.get(1);
 
             ProcessSignal.send(leaving.process().pid(), "TERM");
             leaving.await("shuttingDown", "1");
-            doors.holdWrites(0, 1);
-            doors.set.relieve(leaving, 2, 1);
+            cluster.holdWrites(0, 1);
+            cluster.set.replaceMaster(leaving, 2, 1);
             leaving.process().awaitExit();
 
-            List.of(plain, tested, resending).forEach(Counting::awaitProgress);
+            List.of(plain, tested, resending).forEach(CounterClient::awaitProgress);
             plain.stop(1);
             tested.stop(0);
             resending.stop(0);

@@ -56,21 +56,21 @@ final class WatchIT {
 
     static Wire watching(Member member) {
         Wire watch = member.coordinator();
-        assertThat(watch.say("REPLICASET", "WATCH")).isEqualTo("OK");
+        assertThat(watch.callText("REPLICASET", "WATCH")).isEqualTo("OK");
         assertThat(push(watch.read()).event).isEqualTo("watching");
         return watch;
     }
 
     @Test
-    void a_watcher_hears_at_least_once_a_second() throws IOException {
+    void a_watcher_gets_a_push_at_least_once_a_second() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = watching(set.node(0))) {
             int inTime = 0;
             // A busy machine can delay single pushes, so require only three timely pushes in a row.
             for (int i = 0; i < 20 && inTime < 3; i++) {
-                Optional<Push> heard = watch.poll(Duration.ofMillis(1500)).map(WatchIT::push);
-                heard.ifPresent(push -> assertThat(push.event).isEqualTo("alive"));
-                inTime = heard.isPresent() ? inTime + 1 : 0;
+                Optional<Push> received = watch.poll(Duration.ofMillis(1500)).map(WatchIT::push);
+                received.ifPresent(push -> assertThat(push.event).isEqualTo("alive"));
+                inTime = received.isPresent() ? inTime + 1 : 0;
             }
             assertThat(inTime).as("in time, one after the other").isEqualTo(3);
         }
@@ -81,7 +81,7 @@ final class WatchIT {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = set.node(0).coordinator()) {
             watch.call("HELLO", "3");
-            assertThat(watch.say("REPLICASET", "WATCH")).isEqualTo("OK");
+            assertThat(watch.callText("REPLICASET", "WATCH")).isEqualTo("OK");
             RespValue first = watch.read();
             assertThat(first).isInstanceOf(RespValue.Push.class);
             assertThat(((RespValue.Push) first).elements().get(2)).isInstanceOf(RespValue.Mapping.class);
@@ -90,7 +90,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_hears_of_roles_links_and_commits() throws IOException {
+    void a_watcher_is_notified_of_roles_links_and_commits() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3);
                 Wire master = watching(set.node(0));
                 Wire replica = watching(set.node(1))) {
@@ -112,7 +112,7 @@ final class WatchIT {
     }
 
     @Test
-    void a_watcher_hears_of_a_peer_that_falls_silent() throws IOException {
+    void a_watcher_is_notified_of_a_silent_peer() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3);
                 Wire watch = watching(set.node(1))) {
             set.elect(1, 0);
@@ -137,7 +137,7 @@ final class WatchIT {
                 Wire watch = watching(set.node(0));
                 Wire client = set.node(0).client()) {
             set.elect(1, 0);
-            client.say("SET", "key", "value");
+            client.callText("SET", "key", "value");
             set.node(0).fence(2, MemberSet.COORDINATOR);
             assertThat(client.isClosedWithin(Duration.ofSeconds(5))).isTrue();
             // Skip the earlier pushes: the first fencing, and the `alive` events sent as master.
@@ -148,22 +148,22 @@ final class WatchIT {
     }
 
     @Test
-    void sigterm_asks_for_relief_and_the_master_goes_when_another_took_over() throws IOException {
+    void after_sigterm_the_master_requests_a_switchover_and_exits_once_replaced() throws IOException {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire watch = watching(set.node(0));
                     Wire client = set.node(0).client()) {
-                client.say("SET", "key", "value");
+                client.callText("SET", "key", "value");
                 set.node(0).process().signal("TERM");
                 assertThat(awaitEvent(watch, "shutdown").status("shuttingDown")).isEqualTo("1");
                 // The master keeps serving until it is replaced.
-                assertThat(client.say("SET", "key", "other")).isEqualTo("OK");
-                set.relieve(set.node(0), 2, 1);
+                assertThat(client.callText("SET", "key", "other")).isEqualTo("OK");
+                set.replaceMaster(set.node(0), 2, 1);
                 assertThat(set.node(0).process().exitCode()).isZero();
             }
             try (Wire client = set.node(1).client()) {
-                assertThat(client.say("GET", "key")).isEqualTo("other");
+                assertThat(client.callText("GET", "key")).isEqualTo("other");
             }
             set.node(0).startAgain();
             set.node(0).follow(2, set.node(1));

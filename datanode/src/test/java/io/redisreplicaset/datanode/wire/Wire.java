@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// A raw RESP connection that gives tests access to the exact bytes and to individual replies.
 public final class Wire implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REPLY_BYTES = 256 * 1024 * 1024;
 
     private final Socket socket;
@@ -36,7 +36,7 @@ public final class Wire implements AutoCloseable {
         this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(node, (int) PATIENCE.toMillis());
+            socket.connect(node, (int) TIMEOUT.toMillis());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -71,12 +71,12 @@ public final class Wire implements AutoCloseable {
     }
 
     /// Sends a command and returns the reply as text. An error is prefixed with `-` to distinguish it.
-    public String say(String... words) {
+    public String callText(String... words) {
         return shown(call(words));
     }
 
     public RespValue read() {
-        return poll(PATIENCE).orElseThrow(() -> new AssertionError("no reply within " + PATIENCE));
+        return poll(TIMEOUT).orElseThrow(() -> new AssertionError("no reply within " + TIMEOUT));
     }
 
     public String readText() {
@@ -90,8 +90,8 @@ public final class Wire implements AutoCloseable {
     /// Returns the next reply, or empty on timeout.
     ///
     /// @throws AssertionError if the connection closes first
-    public Optional<RespValue> poll(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public Optional<RespValue> poll(Duration maxWait) {
+        long deadline = System.nanoTime() + maxWait.toNanos();
         RespValue reply = replies.next();
         while (reply == null) {
             long left = deadline - System.nanoTime();
@@ -121,9 +121,9 @@ public final class Wire implements AutoCloseable {
     }
 
     /// Whether the server closes the connection before the timeout. Discards any data received.
-    public boolean isClosedWithin(Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
-        long left = patience.toMillis();
+    public boolean isClosedWithin(Duration maxWait) {
+        long deadline = System.nanoTime() + maxWait.toNanos();
+        long left = maxWait.toMillis();
         while (left > 0) {
             if (readSome(left) < 0) {
                 return true;
@@ -148,7 +148,7 @@ public final class Wire implements AutoCloseable {
     public byte[] readBytes(int count) {
         byte[] all = replies.drain();
         while (all.length < count) {
-            int read = readSome(PATIENCE.toMillis());
+            int read = readSome(TIMEOUT.toMillis());
             if (read <= 0) {
                 throw new AssertionError("wanted " + count + " bytes, got " + all.length);
             }

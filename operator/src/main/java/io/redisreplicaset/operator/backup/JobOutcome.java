@@ -27,7 +27,7 @@ public sealed interface JobOutcome {
     /// The API server rejects the Job's pod. The Job controller retries until the Job's deadline.
     record Refused(String why) implements JobOutcome {}
 
-    record Succeeded(String lastWords) implements JobOutcome {}
+    record Succeeded(String terminationMessage) implements JobOutcome {}
 
     record Failed(String why) implements JobOutcome {}
 

@@ -50,15 +50,15 @@ public final class Retention {
                 .mapToLong(Retention::bytes)
                 .max()
                 .orElse(0);
-        List<RedisReplicaSetBackup> going = new ArrayList<>();
+        List<RedisReplicaSetBackup> toDelete = new ArrayList<>();
         for (RedisReplicaSetBackup older : newestFirst.stream().skip(kept).toList()) {
             if (bytes(older) > SHRUNK_BY * largestKeptBytes) {
                 largestKeptBytes = bytes(older);
             } else {
-                going.add(older);
+                toDelete.add(older);
             }
         }
-        return going.stream();
+        return toDelete.stream();
     }
 
     /// The time to sort by. A restored resource uses `startedAt`, because its creation time is newer than its data.

@@ -118,10 +118,10 @@ final class ActionRunner {
     }
 
     private void run(Action action) {
-        Duration rest = Duration.ZERO;
+        Duration cooldown = Duration.ZERO;
         Instant begun = clock.instant();
         try {
-            rest = perform(action);
+            cooldown = perform(action);
             succeeded(action);
             onSuccess.accept(action);
             if (LOG.isDebugEnabled()) {
@@ -129,12 +129,12 @@ final class ActionRunner {
                 LOG.debug("{}: {} took {} ms", runtime.logName(), describe(action), millis);
             }
         } catch (RuntimeException failed) {
-            rest = failed(action, PlainReason.of(failed));
+            cooldown = failed(action, PlainReason.of(failed));
         } finally {
             synchronized (this) {
                 inFlight.remove(action);
-                if (rest.isPositive()) {
-                    cooldownUntil.put(action, clock.instant().plus(rest));
+                if (cooldown.isPositive()) {
+                    cooldownUntil.put(action, clock.instant().plus(cooldown));
                 }
                 // Signal under the lock, so that no thread sees the runner idle before the wakeup is sent.
                 wakeup.run();

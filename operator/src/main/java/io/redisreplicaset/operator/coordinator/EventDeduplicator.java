@@ -49,7 +49,7 @@ final class EventDeduplicator {
 
     /// @param since when the state first appeared
     /// @param missingSince when the state disappeared; empty while it lasts
-    private record StateHistory(Instant since, Optional<Instant> missingSince, Optional<Instant> told) {}
+    private record StateHistory(Instant since, Optional<Instant> missingSince, Optional<Instant> emittedAt) {}
 
     /// @param at when the Event was emitted
     private record EmittedAction(Reason reason, String message, Instant at) {}
@@ -89,7 +89,7 @@ final class EventDeduplicator {
     /// Returns when the next suppressed state will have lasted long enough to be reported; empty if there is none.
     Optional<Instant> nextEmission() {
         return states.entrySet().stream()
-                .filter(entry -> entry.getValue().told().isEmpty()
+                .filter(entry -> entry.getValue().emittedAt().isEmpty()
                         && entry.getValue().missingSince().isEmpty())
                 .map(entry -> entry.getValue().since().plus(MIN_DURATION))
                 .min(Instant::compareTo);
@@ -99,22 +99,22 @@ final class EventDeduplicator {
         StateHistory before = states.getOrDefault(state, new StateHistory(now, Optional.empty(), Optional.empty()));
         boolean lasts = !TRANSIENT.contains(state.reason())
                 || !before.since().plus(MIN_DURATION).isAfter(now);
-        boolean wasEmitted = before.told()
-                .filter(told -> told.plus(REPEAT_INTERVAL).isAfter(now))
+        boolean wasEmitted = before.emittedAt()
+                .filter(emittedAt -> emittedAt.plus(REPEAT_INTERVAL).isAfter(now))
                 .isPresent();
         boolean isNew = lasts && !wasEmitted;
-        states.put(state, new StateHistory(before.since(), Optional.empty(), isNew ? Optional.of(now) : before.told()));
+        states.put(state, new StateHistory(before.since(), Optional.empty(), isNew ? Optional.of(now) : before.emittedAt()));
         return isNew;
     }
 
     private void forgetOthers(Set<State> present, Instant now) {
-        states.replaceAll((state, course) -> present.contains(state)
-                ? course
+        states.replaceAll((state, history) -> present.contains(state)
+                ? history
                 : new StateHistory(
-                        course.since(), Optional.of(course.missingSince().orElse(now)), course.told()));
+                        history.since(), Optional.of(history.missingSince().orElse(now)), history.emittedAt()));
         states.values()
-                .removeIf(course -> course.missingSince()
-                        .filter(since -> course.told().isEmpty()
+                .removeIf(history -> history.missingSince()
+                        .filter(since -> history.emittedAt().isEmpty()
                                 || !since.plus(OVER_AFTER).isAfter(now))
                         .isPresent());
     }

@@ -48,7 +48,7 @@ public final class RuntimeConfigSync {
 
     private Instant retryAt = Instant.MIN;
     private String lastEmitted = "";
-    private Idle rest = new Idle(Idle.PENDING, "The data nodes have not been polled yet", Optional.empty());
+    private Idle idleState = new Idle(Idle.PENDING, "The data nodes have not been polled yet", Optional.empty());
 
     private record Confirmed(String runId, long serial) {}
 
@@ -64,31 +64,31 @@ public final class RuntimeConfigSync {
     public SetCondition reconcile(ClusterView view, long generation) {
         if (view.record().attempt().isEmpty()) {
             try {
-                rest = applyChanges(view);
+                idleState = applyChanges(view);
             } catch (RuntimeException failed) {
-                rest = new Idle(
+                idleState = new Idle(
                         Reason.RECONCILE_FAILED.word(),
                         PlainReason.of(failed),
                         Optional.of(clock.instant().plus(RETRY)));
             }
             emitOnce();
         }
-        return rest.condition(view.now(), generation);
+        return idleState.condition(view.now(), generation);
     }
 
     /// Returns when the configuration must be reconciled again, but no later than `latest`.
     public Instant nextReconcile(Instant latest) {
-        return rest.until().filter(latest::isAfter).orElse(latest);
+        return idleState.until().filter(latest::isAfter).orElse(latest);
     }
 
     private void emitOnce() {
         for (Reason reason : List.of(Reason.CONFIG_REJECTED, Reason.RESTART_REQUIRED, Reason.RECONCILE_FAILED)) {
-            if (reason.word().equals(rest.reason()) && !rest.message().equals(lastEmitted)) {
-                runtime.emit(Action.emit(reason, rest.message()));
+            if (reason.word().equals(idleState.reason()) && !idleState.message().equals(lastEmitted)) {
+                runtime.emit(Action.emit(reason, idleState.message()));
             }
         }
-        if (!rest.reason().equals(Idle.PENDING)) {
-            lastEmitted = rest.message();
+        if (!idleState.reason().equals(Idle.PENDING)) {
+            lastEmitted = idleState.message();
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param incarnation unique per process: the container id, or the PID and start time
 /// @param revision the spec revision that it was created from
 /// @param label the value of its role label
-/// @param trouble why it is not running; empty if it is running or starting
+/// @param failure why it is not running; empty if it is running or starting
 public record RuntimeNode(
         String name,
         Optional<Address> address,
@@ -22,4 +22,4 @@ public record RuntimeNode(
         String incarnation,
         String revision,
         Optional<NodeRole> label,
-        Optional<NodeFailure> trouble) {}
+        Optional<NodeFailure> failure) {}

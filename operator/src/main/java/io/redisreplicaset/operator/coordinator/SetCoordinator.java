@@ -247,9 +247,9 @@ public final class SetCoordinator implements AutoCloseable {
             if (now.isAfter(deadline) || isReportDue || !(isBusy || isSoon || wakeup.isPending())) {
                 reportedFailures = actions.failuresOf(step.actions());
                 runtime.actionsFailed(reportedFailures);
-                ClusterView settled = view.with(record);
-                if (advanceChanges(settled)) {
-                    runtime.report(settled, step);
+                ClusterView finalView = view.with(record);
+                if (advanceChanges(finalView)) {
+                    runtime.report(finalView, step);
                 }
                 return nextReconcile;
             }
@@ -305,11 +305,11 @@ public final class SetCoordinator implements AutoCloseable {
 
     /// @return when the next step is due at the latest
     private Optional<Instant> execute(ClusterView view, FailoverStep step) {
-        List<Action.Emit> said = new ArrayList<>(ObservedChanges.statesOfNodes(view));
+        List<Action.Emit> candidateEvents = new ArrayList<>(ObservedChanges.statesOfNodes(view));
         for (Action action : step.actions()) {
             switch (action) {
                 case Action.SaveRecord _, Action.WaitUntil _ -> {}
-                case Action.Emit emit -> said.add(emit);
+                case Action.Emit emit -> candidateEvents.add(emit);
                 case Action.Fence _,
                         Action.Promote _,
                         Action.Follow _,
@@ -323,7 +323,7 @@ public final class SetCoordinator implements AutoCloseable {
                         Action.DeleteNode _ -> actions.begin(action);
             }
         }
-        events.fresh(said).forEach(runtime::emit);
+        events.fresh(candidateEvents).forEach(runtime::emit);
         // Persist the failover state last: that write blocks this thread, while the actions above run in parallel.
         for (Action action : step.actions()) {
             if (action instanceof Action.SaveRecord save) {

@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Duration;
@@ -44,8 +44,8 @@ public interface SetRuntime {
     List<RuntimeNode> nodes();
 
     /// The Kubernetes nodes that host the data nodes. Never blocks.
-    default Hosts hosts() {
-        return Hosts.UNKNOWN;
+    default KubernetesNodes hosts() {
+        return KubernetesNodes.UNKNOWN;
     }
 
     /// Replaces the failover record if its version is still `expectedVersion` (compare-and-swap).

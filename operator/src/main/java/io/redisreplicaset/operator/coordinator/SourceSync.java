@@ -70,8 +70,8 @@ public final class SourceSync {
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
         if (master.isEmpty()) {
             return SourceStatusReport.withoutMaster(desired, before)
-                    .map(standing ->
-                            new Result(status -> standing.describe(status, view.now(), generation), Optional.empty()))
+                    .map(statusReport ->
+                            new Result(status -> statusReport.describe(status, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
         SourceReport report = master.get().source();
@@ -81,11 +81,11 @@ public final class SourceSync {
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
                 : execute(new SourcePlanner(desired, report, holdsData).next(), view);
-        Optional<SourceStatusReport> standing = SourceStatusReport.of(
+        Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
                 desired, report, holdsData, refused.map(Refused::why).orElse(""));
-        standing.ifPresent(present -> emitIfChanged(present, before));
+        statusReport.ifPresent(present -> emitIfChanged(present, before));
         return new Result(
-                status -> standing.map(present -> present.describe(status, view.now(), generation))
+                status -> statusReport.map(present -> present.describe(status, view.now(), generation))
                         .orElseGet(() -> status.toBuilder()
                                 .source(null)
                                 .withoutCondition(ConditionType.SOURCE_LINKED)
@@ -94,10 +94,10 @@ public final class SourceSync {
     }
 
     /// Emits an Event when the source state changes, or when a failing source reports a different error.
-    private void emitIfChanged(SourceStatusReport standing, @Nullable SourceStatus before) {
-        boolean isNew = before == null || before.state() != standing.state();
-        Optional<Action.Emit> event = standing.event();
-        if (isNew || (standing.state() == SourceState.FAILING && !event.equals(lastEmitted))) {
+    private void emitIfChanged(SourceStatusReport statusReport, @Nullable SourceStatus before) {
+        boolean isNew = before == null || before.state() != statusReport.state();
+        Optional<Action.Emit> event = statusReport.event();
+        if (isNew || (statusReport.state() == SourceState.FAILING && !event.equals(lastEmitted))) {
             event.ifPresent(runtime::emit);
             lastEmitted = event;
         }

@@ -27,7 +27,7 @@ public enum Urgency {
         boolean isHealthy = view.servingMaster().isPresent()
                 && view.observed().nodes().stream()
                         .allMatch(node -> view.fresh(node).isPresent());
-        return isHealthy || view.intent().upkeep().hibernated() ? NONE : DEGRADED;
+        return isHealthy || view.intent().maintenance().hibernated() ? NONE : DEGRADED;
     }
 
     /// Returns the step without the actions that can wait for a full reconcile: creating or deleting pods, and starting

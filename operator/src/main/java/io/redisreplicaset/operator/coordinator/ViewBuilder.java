@@ -65,7 +65,7 @@ final class ViewBuilder {
                     node.label(),
                     status,
                     answers.refusal(node.name()),
-                    node.trouble()));
+                    node.failure()));
         }
         memories = present;
         if (!endpoint.map(MasterEndpoint::node).equals(masterEndpoint)) {
@@ -114,8 +114,8 @@ final class ViewBuilder {
             Optional<Mastership> before, String incarnation, Observation<NodeStatus> status) {
         long known = before.map(Mastership::epoch).orElse(0L);
         return status.known()
-                .filter(said -> said.isMasterOf(said.epoch()) && said.epoch() > known)
-                .map(said -> new Mastership(said.epoch(), incarnation))
+                .filter(reported -> reported.isMasterOf(reported.epoch()) && reported.epoch() > known)
+                .map(reported -> new Mastership(reported.epoch(), incarnation))
                 .or(() -> before);
     }
 }

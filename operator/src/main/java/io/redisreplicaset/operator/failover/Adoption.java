@@ -55,9 +55,9 @@ final class Adoption {
                         new MasterRecord(new Voter(status.nodeId(), node.name()), status.epoch()), status.rootEpoch())
                 .withDurability(status.durability());
         if (status.epoch() != record.targetedEpoch()) {
-            VoterGroup told = votersOf(status);
-            boolean areSettled = status.writes().committedEpoch() >= status.epoch();
-            next = areSettled ? next.withVoters(told, Optional.empty()) : LatestMarker.withoutPredecessor(next, told);
+            VoterGroup reportedVoters = votersOf(status);
+            boolean areCommitted = status.writes().committedEpoch() >= status.epoch();
+            next = areCommitted ? next.withVoters(reportedVoters, Optional.empty()) : LatestMarker.withoutPredecessor(next, reportedVoters);
         }
         String words = node.name() + " is master of epoch " + status.epoch() + ", which the status had not recorded";
         Optional<Attempt> closed = closedAttempt(next.master().orElseThrow(), memory);
@@ -107,8 +107,8 @@ final class Adoption {
         List<Voter> voters = new ArrayList<>();
         for (String nodeId : master.history().marker().voters()) {
             Voter voter = view.observed().voterOf(nodeId);
-            String heardAs = names.get(nodeId);
-            voters.add(voter.isNamed() || heardAs == null ? voter : new Voter(nodeId, heardAs));
+            String peerName = names.get(nodeId);
+            voters.add(voter.isNamed() || peerName == null ? voter : new Voter(nodeId, peerName));
         }
         return new VoterGroup(voters, master.history().marker().writeQuorum());
     }

@@ -19,19 +19,19 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
         if (view.record().isInitialized()) {
             return Optional.empty();
         }
-        Set<Long> beginnings = promisers.stream()
+        Set<Long> rootEpochs = promisers.stream()
                 .map(Candidate::status)
                 .filter(NodeStatus::hasHistory)
                 .map(NodeStatus::rootEpoch)
                 .collect(Collectors.toSet());
-        if (beginnings.isEmpty() && view.intent().disks() == StorageKind.INHERITED_VOLUMES) {
+        if (rootEpochs.isEmpty() && view.intent().disks() == StorageKind.INHERITED_VOLUMES) {
             return Optional.of("the set continues with the volumes of an earlier set, but those that answer hold no"
                     + " data; restore them, or delete the set and its PVCs");
         }
-        return beginnings.size() > 1
-                ? Optional.of("the data nodes hold " + beginnings.size() + " unrelated data sets, with root epochs " + beginnings)
+        return rootEpochs.size() > 1
+                ? Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs " + rootEpochs)
                 : promisers.stream()
-                        .filter(candidate -> beginnings.isEmpty() && hasForgottenAll(candidate.status()))
+                        .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
                         .findFirst()
                         .map(candidate -> candidate.voter().name()
                                 + " is empty and may have lost data: its process was killed");
@@ -39,7 +39,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
 
     /// Whether an empty node may have lost data: it was killed, and it has voted in an epoch that the set's status
     /// does not know, which proves that the set ran before.
-    private boolean hasForgottenAll(NodeStatus status) {
+    private boolean mayHaveLostData(NodeStatus status) {
         return !status.intact() && status.promisedEpoch() > view.record().epoch();
     }
 

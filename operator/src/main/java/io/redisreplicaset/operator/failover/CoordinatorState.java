@@ -23,7 +23,7 @@ import java.util.Set;
 /// @param watchingSince when it first observed the replica set
 /// @param master the recorded master's epoch, and when it was first observed
 /// @param attempt the open attempt's stage, and when it was first observed
-/// @param unsettled the master epoch with an uncommitted voter change, and when it was first observed
+/// @param uncommitted the master epoch with an uncommitted voter change, and when it was first observed
 /// @param lostDisks see [LostDisks]
 /// @param failures the number of consecutive failed attempts
 /// @param backOffUntil the earliest time for a new attempt
@@ -34,7 +34,7 @@ public record CoordinatorState(
         Instant watchingSince,
         Optional<SeenMaster> master,
         Optional<SeenAttempt> attempt,
-        Optional<SeenMaster> unsettled,
+        Optional<SeenMaster> uncommitted,
         Set<String> lostDisks,
         int failures,
         Optional<Instant> backOffUntil,
@@ -74,7 +74,7 @@ public record CoordinatorState(
         // Restart the voter-change timeout in each new epoch, because the master must commit its voter list again.
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         Optional<SeenMaster> waiting = record.unfinished()
-                .map(_ -> unsettled
+                .map(_ -> uncommitted
                         .filter(before -> before.epoch() == epoch)
                         .orElseGet(() -> new SeenMaster(epoch, now)));
         return new CoordinatorState(
@@ -103,7 +103,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 failures,
                 backOffUntil,
@@ -126,7 +126,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 failures,
                 backOffUntil,
@@ -147,7 +147,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 disks,
                 failures,
                 backOffUntil,
@@ -164,7 +164,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 far,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 failures,
                 backOffUntil,
@@ -180,7 +180,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 failures + 1,
                 Optional.of(now.plus(wait)),
@@ -195,7 +195,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 failures,
                 backOffUntil,
@@ -210,7 +210,7 @@ public record CoordinatorState(
                 watchingSince,
                 master,
                 attempt,
-                unsettled,
+                uncommitted,
                 lostDisks,
                 0,
                 Optional.empty(),
@@ -221,7 +221,7 @@ public record CoordinatorState(
 
     /// When the current uncommitted voter change was first observed.
     Optional<Instant> unfinishedSince() {
-        return unsettled.map(SeenMaster::since);
+        return uncommitted.map(SeenMaster::since);
     }
 
     /// The time since this coordinator first observed the recorded master's epoch.

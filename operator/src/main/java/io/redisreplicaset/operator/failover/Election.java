@@ -160,7 +160,7 @@ final class Election {
                 .or(() -> start.risk()
                         .filter(_ -> !dataLossIsAllowed(view))
                         .map(risk -> new ElectionResult.Lacking(risk, true)))
-                .orElseGet(() -> view.record().groups().isEmpty() || beginsAnew(promisers.keySet())
+                .orElseGet(() -> view.record().groups().isEmpty() || discardsVoters(promisers.keySet())
                         ? start.result()
                         : amongVoters(promisers));
     }
@@ -178,7 +178,7 @@ final class Election {
 
     /// Whether this bootstrap discards existing voters, which happens only if all their disks are lost. See
     /// [LostDisks].
-    private boolean beginsAnew(Set<String> promisers) {
+    private boolean discardsVoters(Set<String> promisers) {
         return kind == FailoverKind.BOOTSTRAP
                 && unrecorded.isEmpty()
                 && promisers.stream().noneMatch(view.record()::isVoter);
@@ -228,13 +228,13 @@ final class Election {
     /// Tries the election without busy nodes, which could not serve, and without a partitioned master, which no replica
     /// could follow. Returns empty unless the remaining voters form a quorum.
     private Optional<ElectionResult> amongThoseThatCanServe(Map<String, Candidate> voters) {
-        Map<String, Candidate> heard = new LinkedHashMap<>(voters);
-        heard.values().removeIf(candidate -> candidate.isBusy() || isPartitionedMaster(candidate, voters.values()));
+        Map<String, Candidate> eligible = new LinkedHashMap<>(voters);
+        eligible.values().removeIf(candidate -> candidate.isBusy() || isPartitionedMaster(candidate, voters.values()));
         boolean isEnough = kind == FailoverKind.FAILOVER
-                && heard.size() < voters.size()
-                && !allAreEmpty(heard)
-                && lacking(rule(heard)).isEmpty();
-        return isEnough && choose(heard) instanceof ElectionResult.Won won ? Optional.of(won) : Optional.empty();
+                && eligible.size() < voters.size()
+                && !allAreEmpty(eligible)
+                && lacking(rule(eligible)).isEmpty();
+        return isEnough && choose(eligible) instanceof ElectionResult.Won won ? Optional.of(won) : Optional.empty();
     }
 
     /// Returns why the votes are not a quorum, or empty if they are. The quorum is larger if the set's status was
@@ -251,14 +251,14 @@ final class Election {
     private boolean isPartitionedMaster(Candidate candidate, Collection<Candidate> all) {
         NodeStatus status = candidate.status();
         long longMillis = 2 * view.intent().detectionTimeout().toMillis();
-        long deaf = all.stream()
+        long disconnected = all.stream()
                 .filter(other -> !other.equals(candidate))
                 .filter(other -> other.status()
                         .peer(candidate.voter().name())
                         .filter(peer -> peer.heardMillis() >= longMillis)
                         .isPresent())
                 .count();
-        return status.isUnbrokenMasterOf(status.epoch()) && deaf > (all.size() - 1) / 2;
+        return status.isUnbrokenMasterOf(status.epoch()) && disconnected > (all.size() - 1) / 2;
     }
 
     /// Whether this election replaces a stuck membership change. If neither the old nor the new voters of that

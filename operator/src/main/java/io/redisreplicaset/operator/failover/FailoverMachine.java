@@ -34,7 +34,7 @@ public final class FailoverMachine {
         FailoverStep step = view.record()
                 .attempt()
                 .map(open -> duringAttempt(view, open, memory))
-                .orElseGet(() -> view.intent().upkeep().hibernated()
+                .orElseGet(() -> view.intent().maintenance().hibernated()
                         ? Hibernation.step(view, memory)
                         : new IdleState(view, memory).step());
         return SafetyRules.checked(view, watchingBusyNodes(view, step));

@@ -87,9 +87,9 @@ final class IdleState {
                     ? new FailoverStep(actions, memory, Phase.CREATING, Attempt.WAKING)
                     : new FailoverStep(actions, memory, Phase.DEGRADED, "the master is suspected to be down");
         }
-        Optional<FailoverStep> settled = finishVoterChange().or(this::recordDurability);
-        if (settled.isPresent()) {
-            return settled.get();
+        Optional<FailoverStep> committed = finishVoterChange().or(this::recordDurability);
+        if (committed.isPresent()) {
+            return committed.get();
         }
         ObservedNode master = view.observed()
                 .node(record.master().orElseThrow().node().name())
@@ -98,7 +98,7 @@ final class IdleState {
         Plan plan = isCareful ? TopologyPlanner.carefulPlan(view, master) : TopologyPlanner.plan(view, master);
         List<EpochChangeRequest> requests = Stream.of(
                         stuckVoters(),
-                        plan.wish(),
+                        plan.request(),
                         isCareful ? Optional.<EpochChangeRequest>empty() : fallbackRequest(plan))
                 .flatMap(Optional::stream)
                 .toList();
@@ -112,7 +112,7 @@ final class IdleState {
         if (suspicion.isEmpty()) {
             actions.addAll(BusyRestart.plan(view));
         }
-        if (possible.isEmpty() && plan.wish().isPresent() && !isCareful) {
+        if (possible.isEmpty() && plan.request().isPresent() && !isCareful) {
             // Continue the rolling update: it may fix the node that blocks the requested switchover or voter change.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
@@ -132,9 +132,9 @@ final class IdleState {
     /// possibly for minutes, that is a pending voter change. If nothing is planned and a failover passed over the
     /// preferred replica, it is a switchover to that replica.
     private Optional<EpochChangeRequest> fallbackRequest(Plan plan) {
-        if (plan.wish().isPresent()) {
+        if (plan.request().isPresent()) {
             boolean mayWait =
-                    plan.wish().get() instanceof EpochChangeRequest.Switchover && !SwitchoverTargets.isUrgent(view);
+                    plan.request().get() instanceof EpochChangeRequest.Switchover && !SwitchoverTargets.isUrgent(view);
             return mayWait ? TopologyPlanner.voterChange(view) : Optional.empty();
         }
         return memory.outage()
@@ -178,13 +178,13 @@ final class IdleState {
         if (!isTheNewOne && !isTheOldOne) {
             return Optional.empty();
         }
-        VoterGroup settled = isTheNewOne ? unfinished : record.config();
+        VoterGroup committed = isTheNewOne ? unfinished : record.config();
         Emit event = Action.emit(
                 Reason.VOTERS_CHANGED,
-                settled.size() + " voters, write quorum " + settled.writeQuorum() + ": "
+                committed.size() + " voters, write quorum " + committed.writeQuorum() + ": "
                         + String.join(
-                                ", ", settled.voters().stream().map(Voter::name).toList()));
-        return Optional.of(save(record.withVoters(settled, Optional.empty()), List.of(event), "the change of voters is committed"));
+                                ", ", committed.voters().stream().map(Voter::name).toList()));
+        return Optional.of(save(record.withVoters(committed, Optional.empty()), List.of(event), "the change of voters is committed"));
     }
 
     /// Recovers from a membership change that cannot reach its write quorum because voters are down. Switches
@@ -200,17 +200,17 @@ final class IdleState {
         VoterGroup unfinished = record.unfinished().orElseThrow();
         Set<String> present =
                 Set.copyOf(view.servingMaster().orElseThrow().history().marker().voters());
-        boolean isToldTheNewer = present.equals(unfinished.nodeIds());
-        VoterGroup told = isToldTheNewer ? unfinished : record.config();
-        VoterGroup other = isToldTheNewer ? record.config() : unfinished;
+        boolean usesNewGroup = present.equals(unfinished.nodeIds());
+        VoterGroup activeGroup = usesNewGroup ? unfinished : record.config();
+        VoterGroup other = usesNewGroup ? record.config() : unfinished;
         boolean holdsMaster =
                 other.contains(record.master().orElseThrow().node().nodeId());
         if (holdsMaster && view.holders(other) >= other.writeQuorum()) {
             return Optional.of(new EpochChangeRequest.ChangeVoters(other, "the change of voters cannot be committed"));
         }
-        return view.holders(told) >= told.writeQuorum()
+        return view.holders(activeGroup) >= activeGroup.writeQuorum()
                 ? Optional.empty()
-                : TopologyPlanner.fallbackVotersFor(told, view);
+                : TopologyPlanner.fallbackVotersFor(activeGroup, view);
     }
 
     /// Returns why the requested switchover or voter change could not complete now. Starting it anyway could stop
@@ -286,7 +286,7 @@ final class IdleState {
 
     private FailoverStep withoutMaster(String why, long silentMillis) {
         if (isStillWaking()) {
-            return unsettled(Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+            return waitWithoutMaster(Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
         }
         if (!mayFailOver()) {
             return blocked(why + "; failover is disabled", false);
@@ -307,7 +307,7 @@ final class IdleState {
                 && view.wantedNodes().stream()
                         .anyMatch(node -> view.fresh(node).isEmpty()
                                 && !node.deleting()
-                                && node.trouble().isEmpty()
+                                && node.failure().isEmpty()
                                 && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
                 && (!mayFailOver()
                         || new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true)
@@ -365,7 +365,7 @@ final class IdleState {
             case ElectionResult.Lacking(String lacking, boolean isRisk) ->
                 isRisk || (bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent())
                         ? blocked(lacking, isRisk)
-                        : unsettled(Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+                        : waitWithoutMaster(Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won won ->
                 memory.isBackingOff(view.now())
@@ -388,7 +388,7 @@ final class IdleState {
     /// crash-looping nodes, whose restarts would extend the bootstrap wait forever.
     private Instant lastArrival() {
         return view.wantedNodes().stream()
-                .filter(node -> node.trouble().isEmpty())
+                .filter(node -> node.failure().isEmpty())
                 .map(ObservedNode::seenSince)
                 .filter(memory.watchingSince()::isBefore)
                 .max(Comparator.naturalOrder())
@@ -403,18 +403,18 @@ final class IdleState {
                     Reason.DATA_LOSS_RISK,
                     why + ". To accept data loss and continue with the reachable nodes, set the annotation " + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
         }
-        return unsettled(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
+        return waitWithoutMaster(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
     }
 
     private FailoverStep backingOff(String why) {
-        return unsettled(
+        return waitWithoutMaster(
                 Phase.FAILING_OVER,
                 why + "; waiting after a failed attempt",
                 memory.backOffUntil().orElseThrow(),
                 List.of());
     }
 
-    private FailoverStep unsettled(Phase phase, String why, Instant next, List<Action> events) {
+    private FailoverStep waitWithoutMaster(Phase phase, String why, Instant next, List<Action> events) {
         List<Action> actions = new ArrayList<>(events);
         actions.addAll(TopologyPlanner.alwaysSafeActions(view));
         actions.add(new Action.WaitUntil(next, why));

@@ -86,9 +86,9 @@ final class MasterHealth {
 
     private Verdict verdict() {
         Optional<NodeStatus> status = node.flatMap(view::fresh);
-        Optional<String> ownWord = status.flatMap(this::deniesMastership);
-        if (ownWord.isPresent()) {
-            return new Verdict.Vacant(ownWord.get());
+        Optional<String> denial = status.flatMap(this::deniesMastership);
+        if (denial.isPresent()) {
+            return new Verdict.Vacant(denial.get());
         }
         if (status.filter(view.busyNodes()::isOverdue).isPresent()) {
             String what = view.busyNodes().describe(status.get()).orElseThrow();
@@ -191,9 +191,9 @@ final class MasterHealth {
                 .equals(voter.link().upstream());
         boolean linkIsDown =
                 voter.role() == NodeRole.REPLICA && followsIt && voter.link().status() == LinkStatus.DOWN;
-        boolean heardOnce = peer.filter(known -> known.heardMillis() >= 0).isPresent();
+        boolean wasEverReached = peer.filter(known -> known.heardMillis() >= 0).isPresent();
         boolean isConnected = peer.filter(PeerReport::connected).isPresent();
-        if (heardOnce) {
+        if (wasEverReached) {
             long silent = peer.get().heardMillis();
             if (!isConnected || silent > timeoutMillis) {
                 return OptionalLong.of(silent);

@@ -51,11 +51,11 @@ public record MissedSwitchovers(Map<String, Miss> byTarget) {
         }
         boolean isPressing = switchover.target().isPresent() || SwitchoverTargets.isUrgent(view);
         // Wait briefly even before trying another replica, so that writes paused by the failed switchover can run.
-        Instant breather = last().getValue().at().plus(Deadlines.BACKOFF);
+        Instant earliest = last().getValue().at().plus(Deadlines.BACKOFF);
         Instant due = of(targetOf(switchover, view))
                 .map(miss -> miss.at().plus(waitAfter(miss, isPressing)))
-                .filter(breather::isBefore)
-                .orElse(breather);
+                .filter(earliest::isBefore)
+                .orElse(earliest);
         return Optional.of(due).filter(view.now()::isBefore);
     }
 

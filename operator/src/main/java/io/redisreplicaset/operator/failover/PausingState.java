@@ -68,10 +68,10 @@ final class PausingState {
                             List.of(new Action.PollStatus(target.name())),
                             "waiting for " + target.name() + " to reduce its replication lag");
         }
-        Optional<Instant> isLed = clientsRoutedAt(target, closeSince);
+        Optional<Instant> routedAt = clientsRoutedAt(target, closeSince);
         if (!master.get().writes().paused()
-                && isLed.filter(view.now()::isBefore).isPresent()) {
-            return route(open, target, isLed.get());
+                && routedAt.filter(view.now()::isBefore).isPresent()) {
+            return route(open, target, routedAt.get());
         }
         if (!master.get().writes().paused()) {
             // Round up to whole seconds, so that a repeated PAUSE equals the one in flight and is deduplicated.

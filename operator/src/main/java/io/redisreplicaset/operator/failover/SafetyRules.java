@@ -65,16 +65,16 @@ final class SafetyRules {
                 !isNewAttempt || after.epoch() > before.epoch(),
                 "every attempt has an epoch of its own, above all before it",
                 step);
-        boolean wasBegun = before.isInitialized();
-        require(!wasBegun || after.isInitialized(), "an initialized set stays initialized", step);
+        boolean wasInitialized = before.isInitialized();
+        require(!wasInitialized || after.isInitialized(), "an initialized set stays initialized", step);
     }
 
     private static void checkDeparture(ClusterView view, Action.DeleteNode delete, FailoverStep step) {
-        boolean goesToSleep =
-                view.intent().upkeep().hibernated() && view.intent().persistent();
+        boolean isHibernating =
+                view.intent().maintenance().hibernated() && view.intent().persistent();
         boolean isOnlyNode = view.intent().replicas() == 1 && view.intent().persistent();
         require(
-                !view.record().isMaster(delete.node()) || isOnlyNode || goesToSleep,
+                !view.record().isMaster(delete.node()) || isOnlyNode || isHibernating,
                 "the current master is not deleted",
                 step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);

@@ -89,7 +89,7 @@ final class LocalPorts {
     ///
     /// @param stopping cancels the wait
     /// @throws LocalRunException if the ports remain in use
-    void claim(int replicas, Owner owner, Display display, CountDownLatch stopping)
+    void awaitFree(int replicas, Owner owner, Display display, CountDownLatch stopping)
             throws LocalRunException, InterruptedException {
         long began = System.nanoTime();
         Holder holder = Holder.UNKNOWN;

@@ -45,7 +45,7 @@ final class LocalRun {
             try (LocalFolder directory =
                     LocalFolder.open(options.folder(), set.getMetadata().getName())) {
                 StateFile state = StateFile.open(directory.stateFile(), directory.isNew());
-                ports.claim(
+                ports.awaitFree(
                         set.getSpec().replicas(),
                         new LocalPorts.Owner(state.state().setId(), directory.password()),
                         display,
@@ -64,7 +64,7 @@ final class LocalRun {
                         LocalServiceProxy.open(options.replicaPort(), "--replica-port", TARGET_TIMEOUT);
                 PageServer page = LocalPage.open(options, clock)) {
             LocalSet local = new LocalSet(
-                    options, set, directory, state, clock, new LocalSet.Fronts(master, replicas), display::event);
+                    options, set, directory, state, clock, new LocalSet.Proxies(master, replicas), display::event);
             local.begin();
             ReconcileLoop reconcileLoop = new ReconcileLoop(local, clock);
             try (NodeFaults faults = new NodeFaults(local)) {

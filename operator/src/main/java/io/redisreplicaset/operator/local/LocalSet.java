@@ -61,7 +61,7 @@ final class LocalSet implements SetRuntime {
     private final StateFile state;
     private final InstantSource clock;
     private final Consumer<Action.Emit> events;
-    private final Fronts fronts;
+    private final Proxies proxies;
     private final ProfileFile profile;
     private final RuntimeConfigSync profiles;
     private final LocalSource source;
@@ -80,12 +80,12 @@ final class LocalSet implements SetRuntime {
     /// A role label, valid for one process only. A restarted node is not master and has stale data, so it gets no
     /// clients until it is assigned a role again.
     ///
-    /// @param carriesClients the process was master until a switchover, and proxies its clients to the next master.
+    /// @param proxiesClients the process was master until a switchover, and proxies its clients to the next master.
     ///     After a failover the old master may be frozen, so its connections are closed instead
-    private record Label(NodeRole role, String incarnation, boolean carriesClients) {}
+    private record Label(NodeRole role, String incarnation, boolean proxiesClients) {}
 
     /// The proxies for the master port and the replica port, which route by role label.
-    record Fronts(LocalServiceProxy master, LocalServiceProxy replicas) {}
+    record Proxies(LocalServiceProxy master, LocalServiceProxy replicas) {}
 
     /// The status update computed by [#advanceChanges] and applied by `report`.
     private UnaryOperator<RedisReplicaSetStatus> describeChanges = UnaryOperator.identity();
@@ -96,7 +96,7 @@ final class LocalSet implements SetRuntime {
             LocalFolder directory,
             StateFile state,
             InstantSource clock,
-            Fronts fronts,
+            Proxies proxies,
             Consumer<Action.Emit> events) {
         this.options = options;
         this.set = set;
@@ -104,7 +104,7 @@ final class LocalSet implements SetRuntime {
         this.directory = directory;
         this.state = state;
         this.clock = clock;
-        this.fronts = fronts;
+        this.proxies = proxies;
         this.events = events;
         this.profile = new ProfileFile(directory.profileFile(), () -> this.set.getSpec(), clock.instant());
         this.profiles = new RuntimeConfigSync(this, profile, clock);
@@ -244,7 +244,7 @@ final class LocalSet implements SetRuntime {
                 intent.switchoverTo(),
                 intent.allowDataLoss(),
                 intent.hasOwnConfig(),
-                intent.upkeep(),
+                intent.maintenance(),
                 intent.isRestored());
     }
 
@@ -318,18 +318,18 @@ final class LocalSet implements SetRuntime {
                 node.incarnation(),
                 node.command().revision(),
                 role(node),
-                node.trouble());
+                node.lastFailure());
     }
 
     @Override
     public void label(String node, NodeRole role) {
         NodeProcess labelled = nodes.get(node);
         if (labelled != null) {
-            boolean carriesClients = role != NodeRole.MASTER
+            boolean proxiesClients = role != NodeRole.MASTER
                     && labelOf(labelled)
-                            .filter(last -> last.role() == NodeRole.MASTER ? isInSwitchover() : last.carriesClients())
+                            .filter(last -> last.role() == NodeRole.MASTER ? isInSwitchover() : last.proxiesClients())
                             .isPresent();
-            labels.put(node, new Label(role, labelled.incarnation(), carriesClients));
+            labels.put(node, new Label(role, labelled.incarnation(), proxiesClients));
             routeClients();
         }
     }
@@ -347,11 +347,11 @@ final class LocalSet implements SetRuntime {
             // Copy the labels once for both port lists, or a node relabelled in between could be missing from both.
             Map<NodeProcess, Label> labelled = new HashMap<>();
             nodes.values().forEach(node -> labelOf(node).ifPresent(label -> labelled.put(node, label)));
-            fronts.master()
+            proxies.master()
                     .routeTo(
                             ports(labelled, (_, label) -> label.role() == NodeRole.MASTER, options::nodeMasterPort),
-                            ports(labelled, (_, label) -> label.carriesClients(), options::nodeMasterPort));
-            fronts.replicas()
+                            ports(labelled, (_, label) -> label.proxiesClients(), options::nodeMasterPort));
+            proxies.replicas()
                     .routeTo(
                             ports(
                                     labelled,

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// the cut-over request, cannot be removed from the user's manifest file, so an executed one is ignored until the file
 /// is saved again. Confined to the reconcile thread.
 final class LocalSource {
-    private final SourceSync keeper;
+    private final SourceSync sourceSync;
     private final Set<String> usedUp = new HashSet<>();
     private long generation;
 
     LocalSource(SetRuntime runtime, InstantSource clock) {
-        keeper = new SourceSync(runtime, clock);
+        sourceSync = new SourceSync(runtime, clock);
     }
 
     /// Returns an error if `spec.source` refers to a Secret, which local mode does not support.
@@ -44,7 +44,7 @@ final class LocalSource {
     }
 
     Instant nextReconcile(Instant latest) {
-        return keeper.nextReconcile(latest);
+        return sourceSync.nextReconcile(latest);
     }
 
     /// Runs one reconcile of the replication from the external server in `spec.source`.
@@ -60,7 +60,7 @@ final class LocalSource {
                 new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
         annotations.keySet().removeAll(usedUp);
         DesiredSource desired = DesiredSource.of(set.getSpec(), annotations, LocalSource::access);
-        SourceSync.Result result = keeper.reconcile(view, desired, before, generation);
+        SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
         result.usedUp().ifPresent(annotation -> {
             usedUp.add(annotation);
             wakeup.run();

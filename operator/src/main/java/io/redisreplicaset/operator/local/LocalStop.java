@@ -41,12 +41,12 @@ final class LocalStop {
     }
 
     private void clearPeers(List<NodeProcess> nodes) throws InterruptedException {
-        List<Thread> tellers = new ArrayList<>();
+        List<Thread> threads = new ArrayList<>();
         for (NodeProcess node : nodes) {
-            tellers.add(Thread.ofVirtual().start(() -> clearPeers(node)));
+            threads.add(Thread.ofVirtual().start(() -> clearPeers(node)));
         }
-        for (Thread teller : tellers) {
-            teller.join();
+        for (Thread thread : threads) {
+            thread.join();
         }
     }
 

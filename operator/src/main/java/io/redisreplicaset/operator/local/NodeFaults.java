@@ -22,7 +22,7 @@ final class NodeFaults implements Controls, AutoCloseable {
 
     private record Frozen(Freezer freezer) implements Fault {}
 
-    private record CutOff(NodePartition cut, AtomicReference<String> belief) implements Fault {}
+    private record CutOff(NodePartition cut, AtomicReference<String> ownView) implements Fault {}
 
     private final LocalSet local;
     private final Map<ProcessHandle, Fault> faults = new ConcurrentHashMap<>();
@@ -42,15 +42,15 @@ final class NodeFaults implements Controls, AutoCloseable {
             case null -> new Panel("", "", List.of(Button.KILL, Button.FREEZE, Button.CUT_OFF));
             case Frozen _ ->
                 new Panel("frozen", "Its sockets are open, but it does not respond.", List.of(Button.KILL, Button.THAW));
-            case CutOff(NodePartition _, AtomicReference<String> belief) ->
-                new Panel("cut off", String.valueOf(belief.get()), List.of(Button.KILL, Button.RECONNECT));
+            case CutOff(NodePartition _, AtomicReference<String> ownView) ->
+                new Panel("cut off", String.valueOf(ownView.get()), List.of(Button.KILL, Button.RECONNECT));
         };
     }
 
     @Override
     public synchronized void press(String node, Button button) throws Refused {
-        NodeProcess owner = local.process(node).orElseThrow(() -> new Refused("there is no node " + node));
-        Optional<ProcessHandle> process = owner.handle().filter(_ -> !isClosed);
+        NodeProcess supervisor = local.process(node).orElseThrow(() -> new Refused("there is no node " + node));
+        Optional<ProcessHandle> process = supervisor.handle().filter(_ -> !isClosed);
         if (process.isEmpty() || !panel(process.get()).buttons().contains(button)) {
             throw new Refused(button.word() + " is not possible for " + node + " at the moment");
         }
@@ -59,7 +59,7 @@ final class NodeFaults implements Controls, AutoCloseable {
                 case KILL -> process.get().destroyForcibly();
                 case FREEZE ->
                     begin(process.get(), new Frozen(new Freezer(process.get().pid())));
-                case CUT_OFF -> cutOff(process.get(), local.partitionOf(owner));
+                case CUT_OFF -> cutOff(process.get(), local.partitionOf(supervisor));
                 case THAW, RECONNECT -> end(process.get());
             }
         } catch (IOException failed) {
@@ -79,7 +79,7 @@ final class NodeFaults implements Controls, AutoCloseable {
         cut.make();
         Thread.ofVirtual().name("cut-" + process.pid()).start(() -> {
             while (fault.equals(faults.get(process))) {
-                fault.belief().set(cut.describeOwnView());
+                fault.ownView().set(cut.describeOwnView());
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         });

@@ -42,7 +42,7 @@ final class NodeProcess {
     /// The process that passed the readiness probe. Not a boolean, so that a late probe result cannot mark a
     /// restarted process as ready.
     private volatile @Nullable Process ready;
-    private volatile Optional<NodeFailure> trouble = Optional.empty();
+    private volatile Optional<NodeFailure> lastFailure = Optional.empty();
 
     /// @param words the program and its arguments
     /// @param revision the spec revision that the node was created from
@@ -76,8 +76,8 @@ final class NodeProcess {
     }
 
     /// Returns why the node is not running; empty once it is ready.
-    Optional<NodeFailure> trouble() {
-        return isReady() ? Optional.empty() : trouble;
+    Optional<NodeFailure> lastFailure() {
+        return isReady() ? Optional.empty() : lastFailure;
     }
 
     boolean isDeleting() {
@@ -173,12 +173,12 @@ final class NodeProcess {
             int code = started.waitFor();
             if (!isDeleting() && code != 0) {
                 String sentence = command.name() + " exited with " + how(code);
-                trouble = Optional.of(new NodeFailure(sentence, code < SIGNALS));
+                lastFailure = Optional.of(new NodeFailure(sentence, code < SIGNALS));
                 onFailure.accept(sentence + "; restarting it");
             }
         } catch (IOException failed) {
             String sentence = command.name() + " could not be started: " + PlainReason.of(failed);
-            trouble = Optional.of(new NodeFailure(sentence, false));
+            lastFailure = Optional.of(new NodeFailure(sentence, false));
             onFailure.accept(sentence);
         }
     }

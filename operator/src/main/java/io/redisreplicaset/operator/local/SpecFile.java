@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// New content counts only after two identical reads, because an editor may be in the middle of writing.
 final class SpecFile {
     private final Path file;
-    private Content judged = new Content("", true);
-    private Content lastSeen = judged;
+    private Content validated = new Content("", true);
+    private Content lastSeen = validated;
     private @Nullable RedisReplicaSet accepted;
     private long generation;
 
@@ -49,7 +49,7 @@ final class SpecFile {
     ///
     /// @throws LocalRunException if the file is missing or invalid
     RedisReplicaSet first() throws LocalRunException {
-        return switch (judge(content())) {
+        return switch (validate(content())) {
             case Reading.Applied(RedisReplicaSet set) -> set;
             case Reading.Refused(String why) -> throw new LocalRunException(why);
             case Reading.Same() -> throw new IllegalStateException("the first reading is always a new one");
@@ -59,9 +59,9 @@ final class SpecFile {
     /// Polls the manifest for changes.
     Reading read() {
         Content content = content();
-        boolean isWhole = content.equals(lastSeen);
+        boolean isStable = content.equals(lastSeen);
         lastSeen = content;
-        return isWhole && !content.equals(judged) ? judge(content) : new Reading.Same();
+        return isStable && !content.equals(validated) ? validate(content) : new Reading.Same();
     }
 
     private Content content() {
@@ -78,8 +78,8 @@ final class SpecFile {
         }
     }
 
-    private Reading judge(Content content) {
-        judged = content;
+    private Reading validate(Content content) {
+        validated = content;
         lastSeen = content;
         if (!content.isThere()) {
             return new Reading.Refused(content.text());
@@ -87,11 +87,11 @@ final class SpecFile {
         return switch (Manifest.read(content.text())) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case Manifest.Accepted(RedisReplicaSet set) -> judge(set);
+            case Manifest.Accepted(RedisReplicaSet set) -> validate(set);
         };
     }
 
-    private Reading judge(RedisReplicaSet set) {
+    private Reading validate(RedisReplicaSet set) {
         RedisReplicaSet before = accepted;
         List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
         if (set.getSpec().tls() != null) {

@@ -68,8 +68,8 @@ final class StateFile {
     private State read() throws IOException {
         State read = json.unmarshal(Files.readString(file), State.class);
         // Validate now, so that missing or invalid fields fail at startup and not on first use.
-        boolean isWhole = read != null && read.setId() != null && read.createdAt() != null && read.status() != null;
-        if (!isWhole || read.setId().isEmpty()) {
+        boolean isComplete = read != null && read.setId() != null && read.createdAt() != null && read.status() != null;
+        if (!isComplete || read.setId().isEmpty()) {
             throw new IOException("required fields are missing");
         }
         SetRecord _ = StatusRecordCodec.read(String.valueOf(read.version()), read.status());

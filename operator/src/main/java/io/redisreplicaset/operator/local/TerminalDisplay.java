@@ -106,10 +106,10 @@ final class TerminalDisplay implements Display {
 
     /// Truncates the table to the terminal's size, because lines that scroll off the screen cannot be redrawn.
     private List<String> fitting(Size now) {
-        int room = Math.max(1, now.rows() - 1);
-        List<Line> fitting = table.size() <= room ? table : new ArrayList<>(table.subList(0, room));
-        if (table.size() > room) {
-            fitting.set(room - 1, new Line(DIM, "… " + (table.size() - room + 1) + " more lines"));
+        int maxLines = Math.max(1, now.rows() - 1);
+        List<Line> fitting = table.size() <= maxLines ? table : new ArrayList<>(table.subList(0, maxLines));
+        if (table.size() > maxLines) {
+            fitting.set(maxLines - 1, new Line(DIM, "… " + (table.size() - maxLines + 1) + " more lines"));
         }
         return fitting.stream().map(line -> line.in(now.columns())).toList();
     }

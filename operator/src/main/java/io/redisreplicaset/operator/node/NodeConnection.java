@@ -119,12 +119,12 @@ public final class NodeConnection implements AutoCloseable {
         if (answer instanceof RespReply.Failure(String error)) {
             throw new ProtocolException("not a data node of this set: it rejected the login with " + error);
         }
-        String said = answer instanceof RespReply.Text(String text) ? text : "";
+        String challenge = answer instanceof RespReply.Text(String text) ? text : "";
         proven = passwords.stream()
                 .map(login::by)
-                .filter(each -> each.proof(said).isPresent())
+                .filter(each -> each.proof(challenge).isPresent())
                 .findFirst();
-        Optional<List<String>> proof = proven.flatMap(each -> each.proof(said));
+        Optional<List<String>> proof = proven.flatMap(each -> each.proof(challenge));
         if (proof.isEmpty()) {
             throw new ProtocolException("the peer failed to authenticate as a data node of this set: it has a different " + "password, or "
                     + login.address() + " is a translated address");

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.page;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
@@ -48,7 +48,7 @@ record NodeDto(
     }
 
     static NodeDto of(ClusterView view, ObservedNode node, LagGauge lag, Controls.Panel panel) {
-        Hosts hosts = view.observed().hosts();
+        KubernetesNodes hosts = view.observed().hosts();
         String kubernetesNode = hosts.names().getOrDefault(node.name(), "");
         // Hide the remembered zone of an unscheduled pod, which may be scheduled in another zone.
         String zone = kubernetesNode.isEmpty() ? "" : hosts.zones().getOrDefault(node.name(), "");
@@ -60,7 +60,7 @@ record NodeDto(
                         node.name(),
                         node.isReady(),
                         null,
-                        node.trouble().map(NodeFailure::sentence).orElse(why),
+                        node.failure().map(NodeFailure::sentence).orElse(why),
                         kubernetesNode,
                         zone,
                         panel);

@@ -87,11 +87,11 @@ public final class PageServer implements AutoCloseable {
         server.start();
     }
 
-    public void show(DashboardSource showcase) {
+    public void show(DashboardSource source) {
         server.createContext("/", exchange -> {
             try (exchange) {
-                serve(exchange, showcase);
-            } catch (InterruptedException sentAway) {
+                serve(exchange, source);
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -102,7 +102,7 @@ public final class PageServer implements AutoCloseable {
         return "http://" + HOST + ":" + server.getAddress().getPort() + "/";
     }
 
-    private void serve(HttpExchange exchange, DashboardSource showcase) throws IOException, InterruptedException {
+    private void serve(HttpExchange exchange, DashboardSource source) throws IOException, InterruptedException {
         String method = exchange.getRequestMethod();
         String path = Objects.requireNonNullElse(exchange.getRequestURI().getPath(), "");
         Optional<String> refusal = RequestGuard.refusal(method, path, exchange.getRequestHeaders());
@@ -113,9 +113,9 @@ public final class PageServer implements AutoCloseable {
         } else if (method.equals("GET") && file != null) {
             respond(exchange, HTTP_OK, file.type(), read(file));
         } else if (method.equals("GET") && path.equals("/events")) {
-            stream(exchange, showcase);
+            stream(exchange, source);
         } else if (method.equals("POST") && press.matches()) {
-            press(exchange, showcase, press.group(1), press.group(2));
+            press(exchange, source, press.group(1), press.group(2));
         } else {
             respond(exchange, HTTP_NOT_FOUND, TEXT, "there is no " + method + " " + path);
         }
@@ -127,7 +127,7 @@ public final class PageServer implements AutoCloseable {
         }
     }
 
-    private void stream(HttpExchange exchange, DashboardSource showcase) throws IOException, InterruptedException {
+    private void stream(HttpExchange exchange, DashboardSource source) throws IOException, InterruptedException {
         if (!viewers.enter()) {
             respond(exchange, HTTP_UNAVAILABLE, TEXT, SseSubscribers.MAX_VIEWERS + " browsers are already connected, which is the limit");
             return;
@@ -136,14 +136,14 @@ public final class PageServer implements AutoCloseable {
             String wanted = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
             setHeaders(exchange.getResponseHeaders(), "text/event-stream");
             exchange.sendResponseHeaders(HTTP_OK, 0);
-            viewers.stream(exchange.getResponseBody(), () -> Json.of(frame(showcase, wanted)));
+            viewers.stream(exchange.getResponseBody(), () -> Json.of(frame(source, wanted)));
         } finally {
             viewers.leave();
         }
     }
 
-    static Frame frame(DashboardSource showcase, String wanted) {
-        List<DashboardSet> sets = showcase.sets().get().stream()
+    static Frame frame(DashboardSource source, String wanted) {
+        List<DashboardSet> sets = source.sets().get().stream()
                 .sorted(Comparator.comparing(DashboardSet::id))
                 .toList();
         Optional<DashboardSet> chosen = sets.stream()
@@ -154,23 +154,23 @@ public final class PageServer implements AutoCloseable {
                 sets.stream()
                         .map(set -> new Listed(set.id(), SetDto.phaseOf(set)))
                         .toList(),
-                chosen.map(set -> SetDto.of(set, showcase.controls())).orElse(null),
-                showcase.controls().isPresent(),
+                chosen.map(set -> SetDto.of(set, source.controls())).orElse(null),
+                source.controls().isPresent(),
                 Arrays.stream(Stage.values())
                         .map(stage -> new Legend(stage.word(), stage.sentence()))
                         .toList());
     }
 
-    private static void press(HttpExchange exchange, DashboardSource showcase, String node, String word)
+    private static void press(HttpExchange exchange, DashboardSource source, String node, String word)
             throws IOException {
         Optional<Button> button = Button.of(word);
-        if (showcase.controls().isEmpty()) {
+        if (source.controls().isEmpty()) {
             respond(exchange, HTTP_FORBIDDEN, TEXT, "this dashboard is read-only");
         } else if (button.isEmpty()) {
             respond(exchange, HTTP_NOT_FOUND, TEXT, "there is no button '" + word + "'");
         } else {
             try {
-                showcase.controls().get().press(node, button.get());
+                source.controls().get().press(node, button.get());
                 respond(exchange, HTTP_OK, TEXT, "done");
             } catch (Controls.Refused refused) {
                 respond(exchange, HTTP_CONFLICT, TEXT, String.valueOf(refused.getMessage()));

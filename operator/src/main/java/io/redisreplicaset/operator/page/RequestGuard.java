@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// Rejects cross-site requests (CSRF) and DNS rebinding. Listening on loopback does not stop these, because the user's
 /// own browser sends them. Pure.
 ///
-/// - A site whose name was rebound to 127.0.0.1 still sends that name as `Host`.
+/// - A site whose name was rebound to 127.0.0.1 still sends that name as `KubernetesNode`.
 /// - Browsers identify the requesting site in `Origin` (on every POST) and `Sec-Fetch-Site`. Scripts cannot forge them.
 final class RequestGuard {
     /// Matches any port, because the user chooses the local port of a port-forward.

@@ -27,8 +27,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
     }
 
     /// The voters on a Kubernetes node whose loss would block the set; empty if there is no such node.
-    List<Member> crowdedHost() {
-        return crowded(Member::host);
+    List<Member> crowdedKubernetesNode() {
+        return crowded(Member::kubernetesNode);
     }
 
     /// The voters in a zone whose loss would block the set; empty if there is no such zone.
@@ -80,8 +80,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
 
     private Optional<Finding> concentration() {
         return concentration(
-                        crowdedHost(),
-                        member -> "on Kubernetes node " + member.host().orElseThrow(),
+                        crowdedKubernetesNode(),
+                        member -> "on Kubernetes node " + member.kubernetesNode().orElseThrow(),
                         "Add Kubernetes nodes that the pods can run on")
                 .or(() -> concentration(
                         crowdedZone(),
@@ -110,7 +110,7 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                 .filter(member ->
                         voters.named(member.name()).flatMap(view::fresh).isPresent())
                 .toList();
-        long worstLoss = Math.max(largest(available, Member::host), isMultiZone ? largest(available, Member::zone) : 1);
+        long worstLoss = Math.max(largest(available, Member::kubernetesNode), isMultiZone ? largest(available, Member::zone) : 1);
         return available.size() - worstLoss >= needed(voters)
                 ? Optional.empty()
                 : Optional.of(new Finding(

@@ -52,7 +52,7 @@ public final class LostMembers {
         for (Member member : members) {
             view.observed().node(member.name()).ifPresent(node -> {
                 Optional<Instant> silentSince = silentSince(member, node, reachability);
-                member.lostHost().ifPresent(host -> decisions.add(decide(view, member, host, silentSince, spec)));
+                member.lostKubernetesNode().ifPresent(kubernetesNode -> decisions.add(decide(view, member, kubernetesNode, silentSince, spec)));
             });
         }
         outages.keySet()
@@ -67,7 +67,7 @@ public final class LostMembers {
             return Optional.empty();
         }
         Instant since = reachability
-                .lastHeardByPeers(node)
+                .lastPeerHeartbeat(node)
                 .or(() -> Optional.ofNullable(before)
                         .filter(outage -> outage.podUid().equals(member.podUid()))
                         .map(Outage::since))
@@ -77,11 +77,11 @@ public final class LostMembers {
     }
 
     private static Decision decide(
-            ClusterView view, Member member, String host, Optional<Instant> silentSince, NodeFailureSpec spec) {
+            ClusterView view, Member member, String kubernetesNode, Optional<Instant> silentSince, NodeFailureSpec spec) {
         boolean hasVolume = member.pvc().isPresent();
-        String where = member.host().isPresent()
-                ? member.name() + " is on Kubernetes node " + host + ", which is not ready"
-                : member.name() + " cannot be scheduled: its volume is tied to " + host + ", which is not available";
+        String where = member.kubernetesNode().isPresent()
+                ? member.name() + " is on Kubernetes node " + kubernetesNode + ", which is not ready"
+                : member.name() + " cannot be scheduled: its volume is tied to " + kubernetesNode + ", which is not available";
         if (silentSince.isEmpty()) {
             return new Decision.Wait(member, where, Optional.empty());
         }
@@ -94,7 +94,7 @@ public final class LostMembers {
             String why = ", and is not replaced while no master holds all committed writes. Bring that node back";
             return new Decision.Wait(member, where + why, Optional.empty());
         }
-        if (view.intent().upkeep().pace().hold().orElse(null) instanceof RolloutGates.Hold.Refused(String why)) {
+        if (view.intent().maintenance().rolloutGates().hold().orElse(null) instanceof RolloutGates.Hold.Refused(String why)) {
 return new Decision.Wait(member, where + ", and is not replaced while its new pod would be refused: " + why, Optional.empty()); } Instant due = silentSince.get().plusSeconds(seconds);
         if (due.isAfter(view.now())) {
             String plan = hasVolume ? ", and is re-created on a new volume" : ", and is replaced";

@@ -5,16 +5,16 @@ import java.util.Optional;
 /// Where one data node runs.
 ///
 /// @param podUid distinguishes the successive pods of one name
-/// @param host the Kubernetes node; empty while the pod is not scheduled
+/// @param kubernetesNode the Kubernetes node; empty while the pod is not scheduled
 /// @param pvc empty in a set without volumes
-/// @param lostHost the Kubernetes node, not ready or deleted, that the pod or its volume is tied to
+/// @param lostKubernetesNode the Kubernetes node, not ready or deleted, that the pod or its volume is tied to
 public record Member(
         String name,
         String podUid,
-        Optional<String> host,
+        Optional<String> kubernetesNode,
         Optional<String> zone,
         Optional<String> pvc,
-        Optional<String> lostHost,
+        Optional<String> lostKubernetesNode,
         Mobility mobility) {
 
     /// How a member may be moved for rebalancing, ordered from least to most movable.

@@ -23,7 +23,7 @@ public final class Rebalancer {
     private static final Duration MAX_BACKOFF = Duration.ofDays(1);
 
     /// A ready Kubernetes node that the set's pods may be scheduled on.
-    public record Destination(String host, Optional<String> zone) {}
+    public record Destination(String kubernetesNode, Optional<String> zone) {}
 
     /// A decision to move a data node's pod to another Kubernetes node.
     ///
@@ -44,9 +44,9 @@ public final class Rebalancer {
         if (hasArrived(domains.members())) {
             resetBackoff();
         }
-        List<Member> crowded = domains.crowdedHost();
+        List<Member> crowded = domains.crowdedKubernetesNode();
         List<Destination> better =
-                lessCrowded(domains, destinations, crowded, Member::host, to -> Optional.of(to.host()));
+                lessCrowded(domains, destinations, crowded, Member::kubernetesNode, to -> Optional.of(to.kubernetesNode()));
         if (better.isEmpty() && spreadsOverZones) {
             crowded = domains.crowdedZone();
             better = lessCrowded(domains, destinations, crowded, Member::zone, Destination::zone);
@@ -62,9 +62,9 @@ public final class Rebalancer {
         return move != null
                 && members.stream()
                         .filter(member -> member.name().equals(move.member().name()))
-                        .filter(member -> !member.host().equals(move.member().host()))
+                        .filter(member -> !member.kubernetesNode().equals(move.member().kubernetesNode()))
                         .anyMatch(member ->
-                                tried.stream().anyMatch(to -> member.host().equals(Optional.of(to.host()))));
+                                tried.stream().anyMatch(to -> member.kubernetesNode().equals(Optional.of(to.kubernetesNode()))));
     }
 
     private void resetBackoff() {
@@ -109,7 +109,7 @@ public final class Rebalancer {
         }
         boolean cameBack = before != null
                 && before.member().name().equals(member.name())
-                && before.member().host().equals(member.host());
+                && before.member().kubernetesNode().equals(member.kubernetesNode());
         boolean replacesVolume = cameBack
                 && !view.record().isMaster(member.name())
                 && member.mobility() == Member.Mobility.POD_AND_VOLUME

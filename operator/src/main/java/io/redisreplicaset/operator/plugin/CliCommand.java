@@ -72,9 +72,9 @@ final class CliCommand implements Callable<Integer> {
     private int runThroughPortForward(NamedSet named, String target, String password, List<String> arguments)
             throws PluginException, IOException, InterruptedException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (LocalPortForward way = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
-            int code = run(client(program, loopback.getHostAddress(), way.getLocalPort(), password, arguments));
-            Optional<Throwable> failure = way.getServerThrowables().stream().findFirst();
+        try (LocalPortForward tunnel = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
+            int code = run(client(program, loopback.getHostAddress(), tunnel.getLocalPort(), password, arguments));
+            Optional<Throwable> failure = tunnel.getServerThrowables().stream().findFirst();
             if (code != 0 && failure.isPresent()) {
                 throw new PluginException(
                         "cannot port-forward to " + target + ": " + PluginException.messageOf(failure.get()));

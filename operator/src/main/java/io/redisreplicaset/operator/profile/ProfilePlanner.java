@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param isPublished whether the desired password has been published to applications
 public record ProfilePlanner(
         RuntimeConfig stored,
-        DesiredRuntimeConfig wish,
+        DesiredRuntimeConfig desiredConfig,
         List<ProfileNode> nodes,
         Map<ConfigChange, String> refusals,
         boolean isPublished,
@@ -31,7 +31,7 @@ public record ProfilePlanner(
     public ProfileStep next() {
         return advanceSerial()
                 .or(this::send)
-                .or(() -> Rotation.begin(stored, wish))
+                .or(() -> Rotation.begin(stored, desiredConfig))
                 .or(this::retire)
                 .or(this::rotateInternalPassword)
                 .or(this::noteRestart)
@@ -59,11 +59,11 @@ public record ProfilePlanner(
         if (behind().anyMatch(ProfileNode::mayServe)) {
             return Optional.empty();
         }
-        return isPublished ? Rotation.retire(stored, wish.grace(), now) : Optional.of(new ProfileStep.Publish());
+        return isPublished ? Rotation.retire(stored, desiredConfig.grace(), now) : Optional.of(new ProfileStep.Publish());
     }
 
     private Optional<Store> internalPasswordStep() {
-        return wish.setPassword().flatMap(wanted -> Rotation.ofInternalPassword(stored, wanted));
+        return desiredConfig.setPassword().flatMap(wanted -> Rotation.ofInternalPassword(stored, wanted));
     }
 
     private Optional<Store> rotateInternalPassword() {
@@ -71,20 +71,20 @@ public record ProfilePlanner(
     }
 
     private Optional<String> keysForRestart() {
-        return Optional.of(ConfigKeys.readAtStart(wish.config()))
+        return Optional.of(ConfigKeys.readAtStart(desiredConfig.config()))
                 .filter(wanted -> !wanted.equals(stored.startConfig()))
                 .map(wanted -> ConfigChange.changedKeys(stored.startConfig(), wanted));
     }
 
     private Optional<Store> noteRestart() {
-        RuntimeConfig next = stored.withConfig(stored.config(), ConfigKeys.readAtStart(wish.config()));
+        RuntimeConfig next = stored.withConfig(stored.config(), ConfigKeys.readAtStart(desiredConfig.config()));
         return keysForRestart()
                 .filter(_ -> nodes.stream().allMatch(node -> node.isUpToDate() && node.answers()))
                 .map(keys -> new Store(next, Reason.CONFIG_APPLIED, keys + ": applied by restarting all nodes"));
     }
 
     private Optional<ProfileStep> propose() {
-        return ConfigChange.all(stored, wish).stream()
+        return ConfigChange.all(stored, desiredConfig).stream()
                 .filter(proposal -> !refusals.containsKey(proposal))
                 .findFirst()
                 .flatMap(this::trial);
@@ -106,7 +106,7 @@ public record ProfilePlanner(
     }
 
     private Idle idle() {
-        List<ConfigChange> open = ConfigChange.all(stored, wish);
+        List<ConfigChange> open = ConfigChange.all(stored, desiredConfig);
         String refused = listed(open.stream().map(refusals::get).filter(Objects::nonNull));
         if (!refused.isEmpty()) {
             return idle(Reason.CONFIG_REJECTED.word(), refused);
@@ -127,7 +127,7 @@ public record ProfilePlanner(
             return idle(Idle.PENDING, "Not confirmed by " + late);
         }
         String lacking = listed(
-                wish.rules().keySet().stream().filter(user -> !wish.passwords().containsKey(user)));
+                desiredConfig.rules().keySet().stream().filter(user -> !desiredConfig.passwords().containsKey(user)));
         return lacking.isEmpty()
                 ? idle(
                         Reason.CONFIG_APPLIED.word(),
@@ -136,7 +136,7 @@ public record ProfilePlanner(
     }
 
     private Idle idle(String reason, String message) {
-        return new Idle(reason, message, Rotation.nextEndOfGrace(stored, wish.grace(), now));
+        return new Idle(reason, message, Rotation.nextEndOfGrace(stored, desiredConfig.grace(), now));
     }
 
     private static String listed(Stream<String> parts) {

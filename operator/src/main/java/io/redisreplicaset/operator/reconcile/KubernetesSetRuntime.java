@@ -55,7 +55,7 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -85,7 +85,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetStore store;
     private final VolumeExpansionReconciler volumes;
     private final SetHosts hosts;
-    private final PodDryRunGate trial;
+    private final PodDryRunGate dryRunGate;
     private final BackgroundApiWrites backgroundWrites;
     private final Obstacles obstacles;
     private final StuckPods stuckPods;
@@ -122,22 +122,22 @@ final class KubernetesSetRuntime implements SetRuntime {
             Runnable wake) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
-        this.volumes = new VolumeExpansionReconciler(cluster.env(), cluster.pods(), cluster.claims());
-        this.hosts = new SetHosts(cluster.hosts()::named);
+        this.volumes = new VolumeExpansionReconciler(cluster.env(), cluster.pods(), cluster.pvcs());
+        this.hosts = new SetHosts(cluster.kubernetesNodes()::named);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
         this.stuckPods = new StuckPods(Warnings.in(cluster.client(), reference.namespace()), cluster.wallClock());
-        this.trial = new PodDryRunGate(
+        this.dryRunGate = new PodDryRunGate(
                 cluster.steadyClock(),
                 Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,
                 obstacles.source("trying the next pod in a dry run"),
                 wake);
-        Function<String, BackgroundApiWrite> chore =
+        Function<String, BackgroundApiWrite> backgroundWrite =
                 work -> new BackgroundApiWrite(cluster.steadyClock(), obstacles.source(work), wake);
-        this.backgroundWrites = BackgroundApiWrites.of(chore);
-        this.reachability = new ReachabilityReconciler(cluster.pods(), cluster.slices(), chore.apply("labelling unreachable pods"));
-        this.placement = new PlacementReconciler(cluster.env(), cluster.pods(), cluster.claims(), cluster.hosts(), chore.apply("replacing or moving pods"));
-        this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.claims());
+        this.backgroundWrites = BackgroundApiWrites.of(backgroundWrite);
+        this.reachability = new ReachabilityReconciler(cluster.pods(), cluster.slices(), backgroundWrite.apply("labelling unreachable pods"));
+        this.placement = new PlacementReconciler(cluster.env(), cluster.pods(), cluster.pvcs(), cluster.kubernetesNodes(), backgroundWrite.apply("replacing or moving pods"));
+        this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.pvcs());
         this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
         this.backups = new BackupScheduleReconciler(cluster.env(), cluster.backups());
         this.restore = new RestoreReconciler(cluster.env(), cluster.pods(), cluster.backups());
@@ -260,7 +260,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// needs a reconcile, capped at `latest`.
     Instant nextReconcileAt(Instant latest) {
         Instant ofWrites = backgroundWrites.nextReconcileAt(
-                trial.nextReconcileAt(reachability.nextReconcileAt(placement.nextReconcileAt(latest))));
+                dryRunGate.nextReconcileAt(reachability.nextReconcileAt(placement.nextReconcileAt(latest))));
         Instant ofWaits = obstacles.nextReconcileAt(
                 stuckPods.nextReconcileAt(cluster.steadyClock().instant(), ofWrites));
         return profiles.nextReconcile(secrets.nextReconcileAt(tls.nextReconcileAt(source.nextReconcileAt(ofWaits))));
@@ -273,8 +273,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         // Hold the rolling update until an in-place resize has been tried for this spec, or pods that only need
         // resizing would be replaced.
         return backgroundWrites.pods().hasTried(set)
-                ? trial.applyTo(intent)
-                : intent.with(intent.upkeep().withUpdateHeld(new RolloutGates.Hold.Undecided()));
+                ? dryRunGate.applyTo(intent)
+                : intent.with(intent.maintenance().withUpdateHeld(new RolloutGates.Hold.Undecided()));
     }
 
     private String revision(RedisReplicaSet set) {
@@ -290,14 +290,14 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .filter(pod -> !PodNodes.node(pod, revision).revision().equals(revision))
                 .toList();
         if (outdated.isEmpty()) {
-            trial.reset();
+            dryRunGate.reset();
             return;
         }
         Pod next = newPod(set, 0);
         String field = set.getSpec().podTemplate() == null ? "spec" : "spec.podTemplate";
         Set<String> uids = pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
-        trial.run(
-                new PodDryRunGate.Question(revision, uids),
+        dryRunGate.run(
+                new PodDryRunGate.Inputs(revision, uids),
                 () -> PodDryRun.refusal(cluster.client(), next, outdated)
                         .map(why -> field + ": wanted a pod that the API server accepts, got: " + why));
     }
@@ -342,7 +342,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
-    public Hosts hosts() {
+    public KubernetesNodes hosts() {
         return hosts.under(cluster.pods().of(wanted));
     }
 
@@ -399,7 +399,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         int ordinal = ordinal(set, node);
         Pod unmounted = newPod(set, ordinal);
-        Pod pod = cluster.claims()
+        Pod pod = cluster.pvcs()
                 .create(set, ordinal)
                 .map(pvc -> NodeVolumes.mount(unmounted, pvc))
                 .orElse(unmounted);
@@ -413,7 +413,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         cluster.pods().of(set, node).ifPresent(cluster.pods()::delete);
         int ordinal = ordinal(set, node);
         if (ordinal >= set.getSpec().replicas()) {
-            cluster.claims().delete(set, ordinal);
+            cluster.pvcs().delete(set, ordinal);
         }
     }
 
@@ -451,11 +451,11 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public void advanceChanges(ClusterView view) {
-        RedisReplicaSet judged = wanted;
-        tls.reconcile(judged, view);
-        secrets.offerTls(tls.authoritiesForClients(judged));
-        configured = profiles.reconcile(view, judged.getMetadata().getGeneration());
-        sourced = source.reconcile(judged, stored, view, refusal.isPresent());
+        RedisReplicaSet desiredSet = wanted;
+        tls.reconcile(desiredSet, view);
+        secrets.offerTls(tls.authoritiesForClients(desiredSet));
+        configured = profiles.reconcile(view, desiredSet.getMetadata().getGeneration());
+        sourced = source.reconcile(desiredSet, stored, view, refusal.isPresent());
     }
 
     @Override
@@ -507,26 +507,26 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public void report(ClusterView view, FailoverStep step) {
-        RedisReplicaSet judged = wanted;
+        RedisReplicaSet desiredSet = wanted;
         RedisReplicaSet annotated = stored;
-        AcceptedSpecStatus accepted = AcceptedSpecStatus.of(judged).orElse(null);
-        reachability.reconcile(judged, view, step.phase());
-        placement.reconcile(judged, view, step.phase());
+        AcceptedSpecStatus accepted = AcceptedSpecStatus.of(desiredSet).orElse(null);
+        reachability.reconcile(desiredSet, view, step.phase());
+        placement.reconcile(desiredSet, view, step.phase());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
                             asClientsSee(view),
                             step,
-                            judged.getMetadata().getGeneration(),
+                            desiredSet.getMetadata().getGeneration(),
                             Labels.selectorText(reference.name()))
                     .toBuilder()
                     .condition(Objects.requireNonNull(configured, "advanceChanges must run before report"))
                     .acceptedSpec(accepted)
-                    .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
+                    .image(NodeImage.next(desiredSet.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
-            status = tls.describe(judged, volumes.observe(judged, view, status));
-            status = backups.describe(judged, restore.describe(judged, status));
-            status = placement.describe(requests.describe(judged, status));
+            status = tls.describe(desiredSet, volumes.observe(desiredSet, view, status));
+            status = backups.describe(desiredSet, restore.describe(desiredSet, status));
+            status = placement.describe(requests.describe(desiredSet, status));
             status = withHealth(withRefusal(sourced.describe().apply(status)));
             if (status.equals(stored.getStatus())) {
                 break;
@@ -537,12 +537,12 @@ final class KubernetesSetRuntime implements SetRuntime {
                 break;
             }
         }
-        requests.warn(judged, annotated.getStatus(), stored.getStatus());
+        requests.warn(desiredSet, annotated.getStatus(), stored.getStatus());
         MemoryReport.events(annotated.getStatus(), stored.getStatus()).forEach(this::emit);
         sourced.usedUp().ifPresent(annotation -> commands.remove(annotated, annotation));
         // Blocked takes precedence: an invalid spec must not silence the alert for a set without a master.
         Phase phase = refusal.isPresent() && step.phase() != Phase.BLOCKED ? Phase.INVALID : step.phase();
-        cluster.metrics().update(reference, StatusGauges.of(judged, stored.getStatus(), phase));
+        cluster.metrics().update(reference, StatusGauges.of(desiredSet, stored.getStatus(), phase));
     }
 
     /// Updates the status and metrics of a set for which the coordinator is not running.

@@ -22,10 +22,10 @@ import java.util.function.Predicate;
 record ReconcileContext(
         KubernetesClient client,
         SetPods pods,
-        PvcReconciler claims,
+        PvcReconciler pvcs,
         MasterEndpointSlices slices,
         Predicate<RedisReplicaSet> hasMasterService,
-        KubernetesNodeEventSource hosts,
+        KubernetesNodeEventSource kubernetesNodes,
         Backups backups,
         SetEvents events,
         OperatorMetrics metrics,

@@ -85,7 +85,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             ReconcileContext cluster,
             SetEventSources sources,
             ChildObjects children,
-            PodReconciler care,
+            PodReconciler podReconciler,
             SetRecovery recovery) {}
 
     /// @param dataNodeImage the default image for sets that specify none
@@ -123,16 +123,16 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         PodWriteCache overlay = new PodWriteCache(steadyClock);
         SetEventSources sources = new SetEventSources(context, overlay, sets::notifyChange);
         SetPods pods = new SetPods(client, sources.pods, overlay, metrics);
-        PvcReconciler claims = new PvcReconciler(client, sources, events, metrics);
+        PvcReconciler pvcs = new PvcReconciler(client, sources, events, metrics);
         MasterEndpointSlices slices = new MasterEndpointSlices(client, sources.slices, metrics);
         Backups backups = Backups.watch(context, operatorImage);
         ReconcileContext cluster = new ReconcileContext(
                 client,
                 pods,
-                claims,
+                pvcs,
                 slices,
                 set -> sources.services.get(masterService(set)).isPresent(),
-                sources.hosts,
+                sources.kubernetesNodes,
                 backups,
                 events,
                 metrics,
@@ -333,26 +333,26 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// started, a rejected write here does not fail the reconcile.
     private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         Obstacles obstacles = watched.runtime().obstacles();
-        BackgroundApiWrites chores = watched.runtime().backgroundWrites();
-        chores.annotations().run(set, () -> watched.commands().removeInvalid(set));
+        BackgroundApiWrites apiWrites = watched.runtime().backgroundWrites();
+        apiWrites.annotations().run(set, () -> watched.commands().removeInvalid(set));
         if (hasStarted(set)) {
-            chores.children().run(set, () -> here.children().apply(set));
+            apiWrites.children().run(set, () -> here.children().apply(set));
         } else {
             // For a new set, apply the child objects synchronously: no pod may be created before its ServiceAccount, or
             // while another owner's Service has the set's name.
-            chores.children().runNow(set, () -> here.children().apply(set));
+            apiWrites.children().runNow(set, () -> here.children().apply(set));
         }
         watched.secrets().refresh(set);
         obstacles.source("reading Secrets").record(watched.secrets().problems());
         watched.secrets().announce(here.children().outsideAddress(set));
         watched.runtime().tls().refresh(set);
         RedisReplicaSet stored = watched.runtime().stored();
-        chores.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
-        chores.claims().run(set, () -> watched.runtime().volumes().reconcile(set));
+        apiWrites.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
+        apiWrites.pvcs().run(set, () -> watched.runtime().volumes().reconcile(set));
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);
-        chores.pods().run(set, () -> here.care().reconcile(set, image, tls, watched.troubles()));
-        chores.stuckPods()
+        apiWrites.pods().run(set, () -> here.podReconciler().reconcile(set, image, tls, watched.reportedFailures()));
+        apiWrites.stuckPods()
                 .run(
                         set,
                         () -> watched.runtime()

@@ -38,7 +38,7 @@ final class WatchedSet implements AutoCloseable {
     private final CredentialPrefetch credentials;
     private final FailoverGuard guard;
     private final StandbyWatch standby = new StandbyWatch();
-    private final Map<String, String> troubles = new HashMap<>();
+    private final Map<String, String> reportedFailures = new HashMap<>();
     private volatile @Nullable SetCoordinator coordinator;
     private @Nullable RedisReplicaSetSpec lastAccepted;
     private @Nullable RedisReplicaSetSpec lastLed;
@@ -52,7 +52,7 @@ final class WatchedSet implements AutoCloseable {
         this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
         this.commands = new AnnotationCommands(cluster.client(), cluster.events(), cluster.metrics());
         this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands, wake);
-        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.claims(), runtime, commands, wake);
+        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.pvcs(), runtime, commands, wake);
         this.credentials = new CredentialPrefetch(secrets, runtime.tls(), cluster.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
     }
@@ -123,8 +123,8 @@ final class WatchedSet implements AutoCloseable {
     }
 
     /// The pod failures already reported, by pod UID. Used only by the background task that updates pods.
-    Map<String, String> troubles() {
-        return troubles;
+    Map<String, String> reportedFailures() {
+        return reportedFailures;
     }
 
     KubernetesSetRuntime runtime() {

@@ -101,7 +101,7 @@ public final class ConditionReport {
                     ConditionType.READY,
                     false,
                     "NodesNotReady",
-                    count + StatusReport.activities(view, "") + StatusReport.troubles(view));
+                    count + StatusReport.activities(view, "") + StatusReport.nodeFailures(view));
         }
         if (isUnrouted()) {
             return unrouted(ConditionType.READY);

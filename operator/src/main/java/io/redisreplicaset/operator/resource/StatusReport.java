@@ -35,7 +35,7 @@ public final class StatusReport {
                 .phase(step.phase())
                 .phaseReason(step.phaseReason()
                         + activities(view, step.phaseReason())
-                        + troubles(view)
+                        + nodeFailures(view)
                         + progress(view)
                         + MemoryReport.phaseNote(view)
                         + fencing(view))
@@ -78,9 +78,9 @@ public final class StatusReport {
     }
 
     /// Joins the data nodes' own error messages, so that users need not inspect each pod. Empty if there are none.
-    static String troubles(ClusterView view) {
+    static String nodeFailures(ClusterView view) {
         return view.wantedNodes().stream()
-                .flatMap(node -> node.trouble().map(NodeFailure::sentence).or(() -> syncFailure(view, node)).stream())
+                .flatMap(node -> node.failure().map(NodeFailure::sentence).or(() -> syncFailure(view, node)).stream())
                 .map("; "::concat)
                 .collect(Collectors.joining());
     }
@@ -135,7 +135,7 @@ public final class StatusReport {
 
     /// Describes the outcome for each name in the `fenced-nodes` annotation.
     private static String fencing(ClusterView view) {
-        return view.intent().upkeep().fencedNodes().stream()
+        return view.intent().maintenance().fencedNodes().stream()
                 .sorted()
                 .map(name -> "; " + fencing(view, name))
                 .collect(Collectors.joining());

@@ -28,7 +28,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     /// @param capacityBytes the PVC's actual capacity
     /// @param hasOwnRequest whether the operator resized it to `requestedBytes`
     public record Volume(
-            String claim,
+            String pvc,
             boolean isMasters,
             long requestedBytes,
             long capacityBytes,
@@ -55,7 +55,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     }
 
     /// @param size the new size, as a Kubernetes quantity
-    public record Growth(String claim, String size) {}
+    public record Growth(String pvc, String size) {}
 
     public VolumePlan {
         volumes = List.copyOf(volumes);
@@ -81,7 +81,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
                 .filter(volume -> volume.capacityBytes() < wanted)
                 .min(Comparator.comparing((Volume volume) -> !volume.isFilling())
                         .thenComparing(Volume::isMasters))
-                .map(volume -> new Growth(volume.claim(), size));
+                .map(volume -> new Growth(volume.pvc(), size));
     }
 
     /// Lowers the storage request of a PVC whose expansion is unfinished and no longer wanted. The request stays
@@ -89,7 +89,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     private static Optional<Growth> lowered(Volume volume, long wanted) {
         long lowest = Math.max(wanted, volume.capacityBytes() + MIB);
         return volume.hasOwnRequest() && lowest < volume.requestedBytes()
-                ? Optional.of(new Growth(volume.claim(), quantity(lowest)))
+                ? Optional.of(new Growth(volume.pvc(), quantity(lowest)))
                 : Optional.empty();
     }
 
@@ -117,7 +117,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     }
 
     private Optional<Finding> terminating() {
-        return claims(Volume::isTerminating)
+        return pvcNames(Volume::isTerminating)
                 .map(names -> new Finding(
                         Reason.VOLUME_DELETING,
                         "Being deleted: " + names + ". Each PVC is removed when its pod terminates, and the data node returns on"
@@ -126,13 +126,13 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     }
 
     private Optional<Finding> filling() {
-        return claims(Volume::isFilling)
+        return pvcNames(Volume::isFilling)
                 .map(names -> new Finding(Reason.DISK_FILLING, FILLING_PERCENT + " % full or more: " + names));
     }
 
     private Optional<Finding> growing() {
         long wanted = wantedBytes();
-        return claims(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
+        return pvcNames(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
                 .map(names -> new Finding(Reason.VOLUME_RESIZING, "Waiting to be expanded, one at a time: " + names));
     }
 
@@ -141,10 +141,10 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         String storageClass = spec.storageClassName();
         long wanted = wantedBytes();
         String message = Stream.of(
-                        claims(volume -> storageClass != null && !storageClass.equals(volume.storageClass()))
+                        pvcNames(volume -> storageClass != null && !storageClass.equals(volume.storageClass()))
                                 .map(names -> "spec.persistence.storageClassName is " + storageClass
                                         + ", but these keep their class until they are replaced: " + names),
-                        claims(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
+                        pvcNames(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
                                 .map(names -> "spec.persistence.size is " + spec.size()
                                         + ", but these are larger and cannot shrink: " + names))
                 .flatMap(Optional::stream)
@@ -166,8 +166,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
                 generation);
     }
 
-    private Optional<String> claims(Predicate<Volume> which) {
-        List<String> names = volumes.stream().filter(which).map(Volume::claim).toList();
+    private Optional<String> pvcNames(Predicate<Volume> which) {
+        List<String> names = volumes.stream().filter(which).map(Volume::pvc).toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", names));
     }
 }

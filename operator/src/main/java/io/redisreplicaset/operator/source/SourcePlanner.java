@@ -14,19 +14,19 @@ import java.util.Optional;
 /// because this operator's view may be stale.
 ///
 /// @param holdsData whether the master has keys or functions, or the set was in use before
-public record SourcePlanner(DesiredSource wish, SourceReport report, boolean holdsData) {
+public record SourcePlanner(DesiredSource desired, SourceReport report, boolean holdsData) {
 
     public SourcePlan next() {
-        return wish.replaceData()
+        return desired.replaceData()
                 .map(this::replace)
                 .or(this::stageOrLink)
-                .or(() -> wish.cutover().map(this::cutOver))
+                .or(() -> desired.cutover().map(this::cutOver))
                 .orElseGet(
                         () -> report.cutover() == Cutover.NONE ? new SourcePlan.Idle() : Order.of("CUTOVER", "cancel"));
     }
 
     private SourcePlan replace(String name) {
-        if (wish.source().isEmpty()) {
+        if (desired.source().isEmpty()) {
             return refuse(
                     DesiredSource.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: the set has no spec.source");
         }
@@ -40,7 +40,7 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
     }
 
     private Optional<SourcePlan> stageOrLink() {
-        if (wish.source().isEmpty()) {
+        if (desired.source().isEmpty()) {
             return withoutSource();
         }
         return switch (report.stage()) {
@@ -49,7 +49,7 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
             // Send the source's address and credentials (LINK) if the master lacks them. Skip this in a forced
             // cut-over, which a rejected LINK would otherwise block.
             case AWAITING, FOLLOWING, TORN ->
-                wish.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
+                desired.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
                         ? Optional.of(new SourcePlan.Link(access))
                         : Optional.empty();
         };
@@ -61,21 +61,21 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
         return switch (report.stage()) {
             case NONE, YIELDED -> Optional.empty();
             case AWAITING -> Optional.of(Order.of("END"));
-            case CUT_OVER -> wish.cutover().isEmpty() ? Optional.of(Order.of("END")) : Optional.empty();
+            case CUT_OVER -> desired.cutover().isEmpty() ? Optional.of(Order.of("END")) : Optional.empty();
             case FOLLOWING, TORN -> report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
         };
     }
 
     /// Whether the master follows the source that the resource names, and not one that it named before.
     private boolean isLinked() {
-        return wish.source()
+        return desired.source()
                 .filter(source -> source.access() instanceof SourceAccess.Known(String token, String _)
                         && token.equals(report.token()))
                 .isPresent();
     }
 
     private boolean isForced() {
-        return wish.cutover().filter(how -> how.startsWith(DesiredSource.FORCE)).isPresent();
+        return desired.cutover().filter(how -> how.startsWith(DesiredSource.FORCE)).isPresent();
     }
 
     private SourcePlan cutOver(String how) {
@@ -93,7 +93,7 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
         if (!how.equals(DesiredSource.SAFE) && !how.equals(DesiredSource.UNFENCED)) {
             return fail("wanted safe, unfenced or " + DesiredSource.FORCE + report.dataName() + ", got '" + how + "'");
         }
-        if (report.stage() == Stage.YIELDED || wish.source().isEmpty()) {
+        if (report.stage() == Stage.YIELDED || desired.source().isEmpty()) {
             return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName() + " makes it writable");
         }
         if (!report.cutoverKind().isEmpty() && !report.cutoverKind().equals(how)) {

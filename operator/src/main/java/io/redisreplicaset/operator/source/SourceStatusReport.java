@@ -116,14 +116,14 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
                     "spec.source was removed without a cut-over, so the set stays read-only. Restore " + "it to resume replication. " + toOpen());
         }
 
-        SourceStatusReport following(String trouble) {
-            String error = trouble.isEmpty() ? report.error() : trouble;
+        SourceStatusReport following(String failure) {
+            String error = failure.isEmpty() ? report.error() : failure;
             if (report.cutover() == SourceReport.Cutover.FENCING) {
                 return withLag(
                         SourceState.CUTTING_OVER,
                         address + " may refuse writes already, and the cut-over waits: " + report.note());
             }
-            if (trouble.isEmpty() && report.link() == SourceReport.Link.DIVERGED) {
+            if (failure.isEmpty() && report.link() == SourceReport.Link.DIVERGED) {
                 return withLag(
                         SourceState.DIVERGED,
                         "The set keeps its data: " + error + ". " + toReplace() + ". " + toOpen());

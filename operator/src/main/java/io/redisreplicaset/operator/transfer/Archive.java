@@ -58,7 +58,7 @@ record Archive(Store store) {
     /// Adds both paths to errors, because Java reports only "Premature EOF" or "No space left on device".
     private static long copy(String path, InputStream content, Path to) throws IOException {
         try {
-            return FolderStore.writeDurably(to, content, Long.MAX_VALUE);
+            return DirectoryStore.writeDurably(to, content, Long.MAX_VALUE);
         } catch (IOException failed) {
             throw new IOException(path + " could not be copied to " + to + ": " + PlainReason.of(failed), failed);
         }

@@ -32,10 +32,10 @@ final class RestoreToDisk {
         try {
             TransferResult receipt = archive.fetch(path, sha256, partial);
             byte[] note = path.getBytes(StandardCharsets.UTF_8);
-            FolderStore.writeDurably(directory.resolve(MARKER_FILE), new ByteArrayInputStream(note), note.length);
-            FolderStore.fsyncDirectory(directory);
+            DirectoryStore.writeDurably(directory.resolve(MARKER_FILE), new ByteArrayInputStream(note), note.length);
+            DirectoryStore.fsyncDirectory(directory);
             Files.move(partial, directory.resolve(SNAPSHOT));
-            FolderStore.fsyncDirectory(directory);
+            DirectoryStore.fsyncDirectory(directory);
             return path + " is restored: " + receipt.line();
         } finally {
             Files.deleteIfExists(partial);

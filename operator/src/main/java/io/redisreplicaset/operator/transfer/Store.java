@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /// Backup storage. Paths are relative and slash-separated. Error messages include the path but never a secret.
-sealed interface Store permits S3Store, FolderStore {
+sealed interface Store permits S3Store, DirectoryStore {
     /// Writes exactly `bytes` bytes from the stream to a new file, atomically and durably.
     ///
     /// @throws EOFException if the stream ends early

@@ -55,7 +55,7 @@ final class StoreOptions {
 
     Archive open() throws IOException {
         if (folder != null && bucket == null) {
-            return new Archive(new FolderStore(folder.toAbsolutePath().normalize()));
+            return new Archive(new DirectoryStore(folder.toAbsolutePath().normalize()));
         }
         if (folder != null || bucket == null || (keys == null && !podIdentity)) {
             throw new IOException("a store is either --folder, or --bucket with --keys or --pod-identity");

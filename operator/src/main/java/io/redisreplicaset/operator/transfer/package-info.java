@@ -12,7 +12,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [TransferCommand], `StoreOptions` | the command line; the options that select a store |
-/// | `Store`, `S3Store`, `FolderStore` | backup storage; in an S3 bucket; on a volume |
+/// | `Store`, `S3Store`, `DirectoryStore` | backup storage; in an S3 bucket; on a volume |
 /// | `S3Settings`, `S3Credentials` | bucket connection settings; access keys or the pod's IAM role |
 /// | `AwsClients`, `AwsFailure` | the SDK's clients with proxy, CA and retries; its errors as one line |
 /// | `FirstConnection` | retries while a new pod has no network |

@@ -34,11 +34,11 @@ final class CrdDocument {
     private CrdDocument() {}
 
     static ObjectNode generate() {
-        return CrdPolish.polished(generate(RedisReplicaSet.class));
+        return CrdPostProcessor.polished(generate(RedisReplicaSet.class));
     }
 
     static ObjectNode generateOfBackups() {
-        return CrdPolish.polishedOfBackups(generate(RedisReplicaSetBackup.class));
+        return CrdPostProcessor.polishedOfBackups(generate(RedisReplicaSetBackup.class));
     }
 
     private static ObjectNode generate(Class<? extends HasMetadata> kind) {

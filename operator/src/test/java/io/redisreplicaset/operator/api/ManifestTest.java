@@ -25,61 +25,61 @@ final class ManifestTest {
     }
 
     @Test
-    void a_slip_in_a_fields_name_is_told_with_the_names_that_there_are() {
+    void a_misspelled_field_is_reported_with_the_valid_names() {
         assertThat(refusal("spec: {topology: {kind: Chain}}"))
                 .isEqualTo("spec.topology.kind: wanted one of maxFanOut, type, zoneSpread, got an unknown field");
     }
 
     @Test
-    void a_field_beside_the_spec_is_told() {
+    void a_field_beside_the_spec_is_reported() {
         assertThat(refusal("replicas: 3\nspec: {}"))
                 .isEqualTo("replicas: wanted one of apiVersion, kind, metadata, spec, got an unknown field");
     }
 
     @Test
-    void a_file_without_a_spec_is_told() {
+    void a_file_without_a_spec_is_reported() {
         assertThat(refusal("")).isEqualTo("spec: wanted a map, got nothing");
     }
 
     @Test
-    void a_number_that_should_be_quoted_is_told() {
+    void a_number_that_should_be_quoted_is_reported() {
         assertThat(refusal("spec: {config: {timeout: [10]}}"))
                 .isEqualTo("spec.config.timeout: wanted a string (in quotes), got [10]");
     }
 
     @Test
-    void a_rule_that_the_spec_breaks_is_told() {
+    void a_rule_that_the_spec_breaks_is_reported() {
         assertThat(refusal("spec: {replicas: 1, durability: Quorum}"))
                 .isEqualTo("spec.durability: wanted Async, or 3 replicas or more, got Quorum with 1");
     }
 
     @Test
-    void a_field_that_stands_twice_is_told_with_its_line() {
+    void a_field_that_stands_twice_is_reported_with_its_line() {
         assertThat(refusal("spec:\n  replicas: 3\n  replicas: 5"))
                 .startsWith("line 6, column ")
                 .contains("replicas");
     }
 
     @Test
-    void text_that_is_no_yaml_is_told_with_its_line() {
+    void text_that_is_no_yaml_is_reported_with_its_line() {
         assertThat(refusals("spec: [1, 2\nkind: {")).startsWith("line 2, column ");
     }
 
     @Test
-    void another_kind_is_told() {
+    void another_kind_is_reported() {
         assertThat(refusals("{apiVersion: v1, kind: Pod, metadata: {name: cache}, spec: {}}"))
                 .isEqualTo(
                         "apiVersion: wanted redisreplicaset.io/v1alpha1, got v1; kind: wanted RedisReplicaSet, got Pod");
     }
 
     @Test
-    void a_file_of_two_sets_is_told() {
+    void a_file_of_two_sets_is_reported() {
         assertThat(refusals("{kind: A}\n---\n{kind: B}\n"))
                 .isEqualTo("the file: wanted one RedisReplicaSet, got 2 documents");
     }
 
     @Test
-    void an_empty_file_is_told() {
+    void an_empty_file_is_reported() {
         assertThat(refusals("# nothing\n")).isEqualTo("the file: wanted one RedisReplicaSet, got 0 documents");
     }
 
@@ -94,7 +94,7 @@ final class ManifestTest {
     }
 
     @Test
-    void a_set_without_a_name_is_told() {
+    void a_set_without_a_name_is_reported() {
         assertThat(refusals("{apiVersion: redisreplicaset.io/v1alpha1, kind: RedisReplicaSet, spec: {}}"))
                 .startsWith("metadata.name: wanted a DNS label");
     }

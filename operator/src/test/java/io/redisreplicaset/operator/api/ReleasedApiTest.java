@@ -101,9 +101,9 @@ final class ReleasedApiTest {
                 .sorted();
     }
 
-    private static List<JsonNode> documents(String folder, String glob) throws IOException {
+    private static List<JsonNode> documents(String directory, String glob) throws IOException {
         List<JsonNode> documents = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(new CommittedFile(folder).path(), glob)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(new CommittedFile(directory).path(), glob)) {
             for (Path file : files) {
                 documents.addAll(new YAMLMapper()
                         .readerFor(JsonNode.class)

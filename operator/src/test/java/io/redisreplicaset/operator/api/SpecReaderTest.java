@@ -61,7 +61,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void a_word_of_another_release_is_told_and_breaks_nothing() {
+    void an_enum_value_of_another_release_is_reported_and_breaks_nothing() {
         RedisReplicaSet set = serialization.unmarshal("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet
@@ -124,7 +124,7 @@ final class SpecReaderTest {
     }
 
     @Test
-    void a_spec_that_is_no_map_is_told() {
+    void a_spec_that_is_not_a_map_is_reported() {
         JsonNode list = SpecYaml.tree("[1, 2]");
 
         assertThat(SpecReader.read(list, UnknownField.IGNORE).unreadable())

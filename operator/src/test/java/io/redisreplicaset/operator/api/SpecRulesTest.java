@@ -48,7 +48,7 @@ final class SpecRulesTest {
     }
 
     @Test
-    void tells_all_that_is_wrong_and_not_the_first_thing_only() {
+    void reports_all_problems_and_not_only_the_first() {
         RedisReplicaSetSpec spec = spec(SpecYaml.tree("""
                 replicas: 12
                 durability: Quorum

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -29,7 +29,7 @@ final class ApiOutageIT {
     private Path disks;
 
     @Test
-    void what_happened_meanwhile_is_made_good_although_no_watch_tells_of_it() throws IOException {
+    void changes_during_an_outage_are_reconciled_without_a_watch_event() throws IOException {
         KubernetesClient client = SERVER.client();
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource(new NamespaceBuilder()
@@ -43,7 +43,7 @@ final class ApiOutageIT {
         var settings = new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0);
 
         try (FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks);
-                ApiPath path = new ApiPath(client.getConfiguration());
+                ApiServerProxy path = new ApiServerProxy(client.getConfiguration());
                 OperatorProcess operator = new OperatorProcess(settings, path.client(), "operator")) {
             operator.start();
             set.create("{replicas: 3}");
@@ -54,10 +54,10 @@ final class ApiOutageIT {
             kubelet.kill(master);
             readers.delete();
             set.patch("{podLabels: {written: meanwhile}}");
-            await().during(OUTAGE).atMost(OUTAGE.plus(PATIENCE)).until(() -> master.equals(set.master()));
-            path.mend();
+            await().during(OUTAGE).atMost(OUTAGE.plus(TIMEOUT)).until(() -> master.equals(set.master()));
+            path.heal();
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.master()).isNotEqualTo(master);
                 assertThat(set.roles()).containsEntry(set.master(), "master").containsEntry(master, "replica");
                 assertThat(readers.get()).isNotNull();
@@ -79,26 +79,26 @@ final class ApiOutageIT {
         KubernetesClient client = SERVER.client();
         var settings = new OperatorSettings(Set.of("waiting"), "node:1", "operator:1", true, "lease", "waiting", 0);
         try (OperatedNamespace here = OperatedNamespace.open(client, "waiting", disks);
-                ApiPath path = new ApiPath(client.getConfiguration());
+                ApiServerProxy path = new ApiServerProxy(client.getConfiguration());
                 OperatorProcess operator = new OperatorProcess(settings, path.client(), "operator")) {
             here.operator().close();
             here.set().create("{replicas: 3}");
             path.cut();
             Thread.startVirtualThread(operator::start);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(OperatorHttp.get(operator, "/readyz")).startsWith("waiting for the API server"));
-            path.mend();
+            path.heal();
             here.set().awaitRunning();
 
             path.cut();
             String master = here.set().master();
             here.kubelet().kill(master);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> OperatorHttp.get(operator, "/metrics").contains("rrs_operator_leader 0.0"));
-            path.mend();
+            path.heal();
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> !master.equals(here.set().status().master()));
         }
     }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +27,7 @@ final class AutoGrowIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_volume_that_fills_is_told_of_and_grows_by_half(@TempDir Path disks) throws IOException {
+    void a_volume_that_fills_is_reported_and_grows_by_half(@TempDir Path disks) throws IOException {
         client.resource("""
                 ---
                 {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: filling},
@@ -39,25 +39,25 @@ final class AutoGrowIT {
                     .create("{replicas: 1, persistence:"
                             + " {enabled: true, size: 8Mi, storageClassName: filling, autoGrow: {maxSize: 1Gi}}}");
             here.set().awaitRunning();
-            claim().editStatus(claim -> claim.edit()
+            pvc().editStatus(pvc -> pvc.edit()
                     .withStatus(new PersistentVolumeClaimStatusBuilder()
                             .withPhase("Bound")
                             .addToCapacity("storage", new Quantity("8Mi"))
                             .build())
                     .build());
-            assertThat(here.told("DiskFilling")).isEmpty();
+            assertThat(here.eventMessages("DiskFilling")).isEmpty();
 
             Files.write(disks.resolve("cache-0/ballast"), new byte[7 << 20]);
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                assertThat(claim().require().getSpec().getResources().getRequests())
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(pvc().require().getSpec().getResources().getRequests())
                         .containsEntry("storage", new Quantity("12Mi"));
-                assertThat(here.told("DiskFilling")).containsExactly("85 % full or more: data-cache-0");
+                assertThat(here.eventMessages("DiskFilling")).containsExactly("85 % full or more: data-cache-0");
             });
         }
     }
 
-    private Resource<PersistentVolumeClaim> claim() {
+    private Resource<PersistentVolumeClaim> pvc() {
         return client.persistentVolumeClaims().inNamespace("filling").withName("data-cache-0");
     }
 }

@@ -38,7 +38,7 @@ import redis.clients.jedis.Jedis;
 
 /// Backup and restore with a real API server, real data nodes and a real S3 server.
 final class BackupIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -72,9 +72,9 @@ final class BackupIT {
 
                 // The node has saved nothing, so it restarts from the backup and must still do a full sync.
                 kubelet.kill("cache-0");
-                await().atMost(PATIENCE).until(() -> copy.reasons().contains("NodeRestarted"));
+                await().atMost(TIMEOUT).until(() -> copy.reasons().contains("NodeRestarted"));
                 copy.awaitRunning();
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> digests(copy).equals(List.of(digest, digest)));
             }
@@ -85,7 +85,7 @@ final class BackupIT {
     private BackupStatus backUpTwice(FakeKubelet kubelet, String store) throws IOException {
         try (OperatorProcess _ = operator("two")) {
             original.patch("{backup: {schedule: '0 0 29 2 *', keep: 1, store: " + store + "}}");
-            await().atMost(PATIENCE).until(() -> {
+            await().atMost(TIMEOUT).until(() -> {
                 kubelet.transfers().runJobs();
                 return condition(original, ConditionType.BACKED_UP).startsWith("TRUE BackupCompleted");
             });
@@ -99,17 +99,17 @@ final class BackupIT {
                     .withUid(null)
                     .build();
             SERVER.client().resource(RedisReplicaSetBackup.of(later, "cache")).create();
-            await().atMost(PATIENCE).until(() -> hasJob("later-"));
+            await().atMost(TIMEOUT).until(() -> hasJob("later-"));
             kubelet.kill(original.master());
         }
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             kubelet.transfers().runJobs();
             return backups().size() == 1;
         });
         BackupStatus status = backups().getFirst().getStatus();
         assertThat(status.phase()).isEqualTo(BackupPhase.COMPLETED);
         assertThat(status.attempts()).isGreaterThan(1);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(original.reasons()).contains("BackupStarted", "BackupInterrupted", "BackupRemoved"));
         return status;
@@ -119,7 +119,7 @@ final class BackupIT {
     private void restore(String store, BackupStatus backup) {
         copy.create("{replicas: 2, bootstrap: {fromBackup: {store: " + store + ", path: " + backup.path() + ", sha256: "
                 + "a".repeat(64) + "}}}");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(condition(copy, ConditionType.RESTORED))
                         .startsWith("FALSE RestoreBlocked")
                         .contains("is damaged"));
@@ -166,7 +166,7 @@ final class BackupIT {
                 new HostAndPort(pod.getStatus().getPodIP(), NodePorts.REDIS),
                 DefaultJedisClientConfig.builder()
                         .password(NodeSecret.password(secret, "password").orElseThrow())
-                        .timeoutMillis((int) PATIENCE.toMillis())
+                        .timeoutMillis((int) TIMEOUT.toMillis())
                         .build());
     }
 

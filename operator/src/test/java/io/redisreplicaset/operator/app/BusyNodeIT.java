@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,23 +25,23 @@ final class BusyNodeIT {
             set.create("{replicas: 3, durability: Quorum, failover: {busyTimeoutMillis: 3000}}");
             set.awaitRunning();
             String stuck = set.master();
-            assertThat(here.ask(stuck, "SET", "before", "kept")).isEqualTo("OK");
+            assertThat(here.call(stuck, "SET", "before", "kept")).isEqualTo("OK");
 
-            here.begin(stuck, "DEBUG", "SLEEP", "3600");
+            here.callInBackground(stuck, "DEBUG", "SLEEP", "3600");
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(set.status().nodes())
                             .filteredOn(DataNodeStatus::busy)
                             .extracting(DataNodeStatus::name)
                             .contains(stuck));
-            await().atMost(PATIENCE).until(() -> set.reasons().contains("BusyNodeRestarted"));
+            await().atMost(TIMEOUT).until(() -> set.reasons().contains("BusyNodeRestarted"));
             assertThat(set.reasons()).contains("NodeBusy");
-            assertThat(here.told("FailoverStarted"))
+            assertThat(here.eventMessages("FailoverStarted"))
                     .contains(stuck + " is busy with a command, for longer than the busy timeout of 3000 ms");
             set.awaitRunning();
             assertThat(set.master()).isNotEqualTo(stuck);
             assertThat(set.status().durability()).isEqualTo(Durability.QUORUM);
-            assertThat(here.ask(stuck, "GET", "before")).isEqualTo("kept");
+            assertThat(here.call(stuck, "GET", "before")).isEqualTo("kept");
         }
     }
 }

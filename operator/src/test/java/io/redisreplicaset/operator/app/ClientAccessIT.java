@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +12,7 @@ import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ClientAccessIT {
             assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-0");
 
             set.patch("{replicas: 2}");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-1"));
             set.awaitRunning();
@@ -74,7 +74,7 @@ final class ClientAccessIT {
                  pvcMetadata: {labels: {backup: daily}},
                  services: {masterAliases: [taken, redis], allNodes: {type: LoadBalancer}}}""");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(children()).allSatisfy(child -> {
                 assertThat(child.getMetadata().getLabels()).containsEntry("team", "shop");
                 assertThat(child.getMetadata().getAnnotations()).containsEntry("cost", "center");
@@ -104,7 +104,7 @@ final class ClientAccessIT {
                         .endLoadBalancer()
                         .endStatus()
                         .build());
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(NodeSecret.password(here.secret("cache-connection"), "external-host"))
                     .contains("lb.example.com");
             assertThat(anonymously("cache-1", "CONFIG", "GET", "replicaset-proxy-persistent"))
@@ -116,15 +116,15 @@ final class ClientAccessIT {
     private void followASwitchoverWhileALabelIsRefused(OperatedNamespace here) {
         assertThat(selectedBy(here, "redis")).containsExactly("cache-0");
         set.patch("{inheritedMetadata: {labels: {example..com/tier: gold}}}");
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(here.told("ReconcileFailed"))
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(here.eventMessages("ReconcileFailed"))
                         .anyMatch(message -> message.contains("example..com/tier")));
 
         set.annotate("switchover-to", "cache-1");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(selectedBy(here, "redis")).containsExactly("cache-1");
-            assertThat(set.leadsTo()).isEqualTo("cache-1");
+            assertThat(set.masterEndpoint()).isEqualTo("cache-1");
         });
         assertThat(children())
                 .allSatisfy(child -> assertThat(child.getMetadata().getLabels()).containsEntry("team", "shop"));
@@ -141,7 +141,7 @@ final class ClientAccessIT {
 
         set.edit("{replicas: 2, %s}".formatted(BASE));
 
-        await().atMost(PATIENCE).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
             assertThat(serviceNames())
                     .containsExactlyInAnyOrder("cache", "cache-ro", "cache-nodes", "cache-sentinel", "taken");
             assertThat(children()).allSatisfy(child -> {
@@ -149,8 +149,8 @@ final class ClientAccessIT {
                 assertThat(child.getMetadata().getAnnotations()).doesNotContainKey("cost");
             });
             assertThat(anonymously("cache-0", "GET", "key")).startsWith("-NOAUTH");
-            assertThat(here.ask("cache-0", "GET", "key")).isEqualTo("proxied");
-            assertThat(here.ask("cache-0", "CONFIG", "GET", "protected-mode")).endsWith("yes");
+            assertThat(here.call("cache-0", "GET", "key")).isEqualTo("proxied");
+            assertThat(here.call("cache-0", "CONFIG", "GET", "protected-mode")).endsWith("yes");
         });
         assertThat(pvcs().getFirst().getMetadata().getLabels()).containsEntry("foreign", "stays");
     }
@@ -193,8 +193,8 @@ final class ClientAccessIT {
                 .require()
                 .getStatus()
                 .getPodIP();
-        try (NodeConnection connection = NodeConnection.open(address, NodePorts.MASTER, List.of(), PATIENCE)) {
-            return NodeTalk.ask(connection, words);
+        try (NodeConnection connection = NodeConnection.open(address, NodePorts.MASTER, List.of(), TIMEOUT)) {
+            return TestNodeClient.ask(connection, words);
         }
     }
 }

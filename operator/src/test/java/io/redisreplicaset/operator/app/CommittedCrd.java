@@ -51,7 +51,7 @@ final class CommittedCrd {
         client.resource(new ObjectMapper().convertValue(crd, CustomResourceDefinition.class))
                 .forceConflicts()
                 .serverSideApply();
-        await().atMost(OperatedSet.PATIENCE)
+        await().atMost(OperatedSet.TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(client.resources(kind)
                                 .inNamespace("default")

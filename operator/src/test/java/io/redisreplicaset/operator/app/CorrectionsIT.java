@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,22 +39,22 @@ final class CorrectionsIT {
             here.set()
                     .create("{replicas: 1, auth: {secretRef: {name: typo}},"
                             + " persistence: {enabled: true, size: 100Gi, storageClassName: fats}}");
-            await().atMost(PATIENCE).until(() -> here.pods().size() == 1);
+            await().atMost(TIMEOUT).until(() -> here.pods().size() == 1);
 
             here.set().patch("{persistence: {size: 1Gi, storageClassName: fast}}");
             finishDeletion(pvc(here));
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
                 assertThat(pvc(here).require().getSpec().getStorageClassName()).isEqualTo("fast");
                 assertThat(request(here)).isEqualTo(new Quantity("1Gi"));
             });
 
             here.set().patch("{auth: null}");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(volumes(here)).contains("cache-auth").doesNotContain("typo"));
 
             here.set().patch("{persistence: null}");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(volumes(here)).contains("cache-auth").doesNotContain("data-cache-0"));
             finishDeletion(pvc(here));
@@ -66,18 +66,18 @@ final class CorrectionsIT {
         try (OperatedNamespace here = OperatedNamespace.open(client, "pvc-deleted", directory)) {
             here.kubelet().close();
             here.set().create("{replicas: 1, persistence: {enabled: true, size: 1Gi}}");
-            await().atMost(PATIENCE).until(() -> here.pods().size() == 1);
+            await().atMost(TIMEOUT).until(() -> here.pods().size() == 1);
             List<String> oldPods = here.podUids();
 
             pvc(here).delete();
             client.resource(here.pods().getFirst()).delete();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(here.podUids()).hasSize(1).isNotEqualTo(oldPods));
             finishDeletion(pvc(here));
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(pvc(here).get()).isNotNull().matches(pvc -> !pvc.isMarkedForDeletion());
-                assertThat(here.told("VolumeRecreated")).isNotEmpty();
+                assertThat(here.eventMessages("VolumeRecreated")).isNotEmpty();
             });
         }
     }
@@ -87,13 +87,13 @@ final class CorrectionsIT {
         try (OperatedNamespace here = OperatedNamespace.open(client, "restarted", directory)) {
             here.set().create("{replicas: 2, persistence: {enabled: true, size: 1Gi}}");
             here.set().awaitRunning();
-            assertThat(here.ask(here.set().master(), "SET", "kept", "yes")).isEqualTo("OK");
+            assertThat(here.call(here.set().master(), "SET", "kept", "yes")).isEqualTo("OK");
 
             takeBackARefusedExpansion(here);
             configureWithoutQuotes(here);
             restart(here);
 
-            assertThat(here.ask(here.set().master(), "GET", "kept")).isEqualTo("yes");
+            assertThat(here.call(here.set().master(), "GET", "kept")).isEqualTo("yes");
         }
     }
 
@@ -117,12 +117,12 @@ final class CorrectionsIT {
     private static void configureWithoutQuotes(OperatedNamespace here) {
         here.set().patch("{config: {timeout: 300, lazyfree-lazy-expire: true, maxmemory: 20Mi}}");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             String master = here.set().master();
-            assertThat(here.ask(master, "CONFIG", "GET", "timeout")).contains("300");
-            assertThat(here.ask(master, "CONFIG", "GET", "lazyfree-lazy-expire"))
+            assertThat(here.call(master, "CONFIG", "GET", "timeout")).contains("300");
+            assertThat(here.call(master, "CONFIG", "GET", "lazyfree-lazy-expire"))
                     .contains("yes");
-            assertThat(here.ask(master, "CONFIG", "GET", "maxmemory")).contains("20971520");
+            assertThat(here.call(master, "CONFIG", "GET", "maxmemory")).contains("20971520");
         });
     }
 
@@ -138,7 +138,7 @@ final class CorrectionsIT {
         // The label shows that the operator has seen the pods since the annotation was removed.
         here.set().annotate("restart", null);
         here.set().patch("{podLabels: {seen: since}}");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(here.pods())
                         .allSatisfy(
                                 pod -> assertThat(pod.getMetadata().getLabels()).containsKey("seen")));
@@ -151,7 +151,7 @@ final class CorrectionsIT {
     }
 
     private static void awaitStorage(OperatedNamespace here, ConditionStatus status) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(here.set().status().conditions())
                         .anyMatch(condition ->
                                 condition.type() == ConditionType.STORAGE_READY && condition.status() == status));
@@ -159,7 +159,7 @@ final class CorrectionsIT {
 
     /// Removes the finalizer, as Kubernetes does once no scheduled pod uses the PVC.
     private static void finishDeletion(Resource<PersistentVolumeClaim> pvc) {
-        await().atMost(PATIENCE).until(() -> pvc.require().isMarkedForDeletion());
+        await().atMost(TIMEOUT).until(() -> pvc.require().isMarkedForDeletion());
         pvc.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
     }
 

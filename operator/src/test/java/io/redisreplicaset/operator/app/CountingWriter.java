@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -45,13 +45,13 @@ final class CountingWriter implements AutoCloseable {
     /// Waits for one more acknowledged write, then asserts that no acknowledged write was lost.
     void assertNoneIsLost() {
         long before = highest.get();
-        await().atMost(PATIENCE).until(() -> highest.get() != before);
+        await().atMost(TIMEOUT).until(() -> highest.get() != before);
         assertThat(loss).as("a number that came again").isEmpty();
     }
 
     @Override
     public void close() {
         isOver = true;
-        await().atMost(PATIENCE).until(() -> !thread.isAlive());
+        await().atMost(TIMEOUT).until(() -> !thread.isAlive());
     }
 }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,8 +20,8 @@ final class DeadConnectionsIT {
 
     @Test
     void a_dead_watch_is_resumed_and_an_idle_one_is_kept() throws IOException {
-        try (ApiPath healthy = new ApiPath(direct.getConfiguration());
-                ApiPath dying = new ApiPath(direct.getConfiguration());
+        try (ApiServerProxy healthy = new ApiServerProxy(direct.getConfiguration());
+                ApiServerProxy dying = new ApiServerProxy(direct.getConfiguration());
                 KubernetesClient idle = healthy.client();
                 KubernetesClient client = dying.client();
                 var _ = idle.configMaps()
@@ -31,11 +31,11 @@ final class DeadConnectionsIT {
                 var informer = client.configMaps().inNamespace("default").inform()) {
             int watchesBefore = healthy.watchRequests();
             dying.silence();
-            dying.mend();
+            dying.heal();
 
             create("after-the-watch-died");
 
-            await().atMost(PATIENCE).until(() -> informer.getStore().getByKey("default/after-the-watch-died") != null);
+            await().atMost(TIMEOUT).until(() -> informer.getStore().getByKey("default/after-the-watch-died") != null);
             assertThat(healthy.watchRequests()).isEqualTo(watchesBefore);
         }
     }
@@ -43,15 +43,15 @@ final class DeadConnectionsIT {
     @Test
     void requests_leave_a_pooled_connection_that_is_dead() throws IOException {
         create("before-the-connection-died");
-        try (ApiPath path = new ApiPath(direct.getConfiguration());
+        try (ApiServerProxy path = new ApiServerProxy(direct.getConfiguration());
                 KubernetesClient client = path.client()) {
             var map = client.configMaps().inNamespace("default").withName("before-the-connection-died");
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> map.get() != null);
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> map.get() != null);
 
             path.silence();
-            path.mend();
+            path.heal();
 
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> map.get() != null);
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> map.get() != null);
         }
     }
 

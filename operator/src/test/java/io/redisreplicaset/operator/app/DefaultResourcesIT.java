@@ -26,12 +26,12 @@ final class DefaultResourcesIT {
             List<String> uids = here.podUids();
 
             assertThat(requests(here)).isEqualTo(Map.of("cpu", new Quantity("100m"), "memory", new Quantity("512Mi")));
-            assertThat(here.ask("cache-0", "INFO", "memory")).contains("maxmemory:" + (256 << 20));
-            assertThat(here.told("ResourcesMissing")).isEmpty();
+            assertThat(here.call("cache-0", "INFO", "memory")).contains("maxmemory:" + (256 << 20));
+            assertThat(here.eventMessages("ResourcesMissing")).isEmpty();
 
             here.set().patch("{config: {maxmemory: 300mb}}");
-            await().atMost(OperatedSet.PATIENCE)
-                    .until(() -> here.ask("cache-0", "INFO", "memory").contains("maxmemory:" + (300 << 20)));
+            await().atMost(OperatedSet.TIMEOUT)
+                    .until(() -> here.call("cache-0", "INFO", "memory").contains("maxmemory:" + (300 << 20)));
             assertThat(here.podUids()).isEqualTo(uids);
         }
     }
@@ -61,7 +61,7 @@ final class DefaultResourcesIT {
             List<String> uids = here.podUids();
 
             here.set().patch("{resources: null}");
-            await().atMost(OperatedSet.PATIENCE)
+            await().atMost(OperatedSet.TIMEOUT)
                     .untilAsserted(() -> assertThat(here.podUids()).hasSize(1).isNotEqualTo(uids));
             here.set().awaitRunning();
 
@@ -73,8 +73,8 @@ final class DefaultResourcesIT {
                             .getFirst()
                             .getArgs())
                     .doesNotContain("--maxmemory");
-            await().atMost(OperatedSet.PATIENCE)
-                    .until(() -> !here.told("ResourcesMissing").isEmpty());
+            await().atMost(OperatedSet.TIMEOUT)
+                    .until(() -> !here.eventMessages("ResourcesMissing").isEmpty());
         }
     }
 

@@ -64,7 +64,7 @@ final class DisasterRecoveryIT {
 
     private static final String VOLUMES = "persistence: {enabled: true, size: 1Gi}";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -161,7 +161,7 @@ final class DisasterRecoveryIT {
     /// Applies the losses while the set is paused, so that the operator sees them all at once.
     private static void lose(OperatedSet set, Set<Lost> lost) {
         set.patch("{paused: true}");
-        await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
+        await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.PAUSED);
         NamespaceBackup backup = NamespaceBackup.of(set);
         if (lost.contains(Lost.OWNERS)) {
             backup.orphanChildren();
@@ -217,12 +217,12 @@ final class DisasterRecoveryIT {
     private static void runTheCopies() throws IOException {
         Path disks = Files.createTempDirectory(directory, ELSEWHERE);
         copyVolume(directory.resolve(HOME).resolve("vault-0"), disks.resolve("vault-0"));
-        try (FakeKubelet _ = kubelet.beside(ELSEWHERE, disks)) {
+        try (FakeKubelet _ = kubelet.forNamespace(ELSEWHERE, disks)) {
             sets(ELSEWHERE).forEach(DisasterRecoveryIT::awaitServing);
 
             assertThat(read(vault(ELSEWHERE))).isEqualTo("original");
             assertThat(read(cache(ELSEWHERE))).isNull();
-            await().atMost(PATIENCE).until(() -> reasons(cache(ELSEWHERE)).contains("DataLost"));
+            await().atMost(TIMEOUT).until(() -> reasons(cache(ELSEWHERE)).contains("DataLost"));
             sets(ELSEWHERE).forEach(copy -> write(copy, "copy"));
         }
     }
@@ -236,14 +236,14 @@ final class DisasterRecoveryIT {
         backup.restoreChildren(ELSEWHERE, !lost.contains(Lost.OWNERS));
         backup.restoreSet(ELSEWHERE, !lost.contains(Lost.ANNOTATIONS), !lost.contains(Lost.STATUS));
         await("even a paused copy loses the original's address")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> endpoints(copy).isEmpty());
         if (isGarbage(lost)) {
             NamespaceBackup.of(copy).deleteOwnedChildren();
         }
         List<String> copied = podUids(ELSEWHERE);
         copy.patch("{paused: false}");
-        await("the copied pod is replaced").atMost(PATIENCE).until(() -> {
+        await("the copied pod is replaced").atMost(TIMEOUT).until(() -> {
             Pod pod = client().pods()
                     .inNamespace(ELSEWHERE)
                     .withName(copy.name() + "-0")
@@ -271,10 +271,10 @@ final class DisasterRecoveryIT {
         backup.removeFromMetadata(backup.set(), "annotations");
         client().pods().inNamespace(HOME).withName("vault-0").delete();
 
-        await().atMost(PATIENCE).until(() -> set.status().masterEpoch() > epoch);
+        await().atMost(TIMEOUT).until(() -> set.status().masterEpoch() > epoch);
         awaitServing(set);
         assertThat(read(set)).isEqualTo("original");
-        await().atMost(PATIENCE).until(() -> SetIdentity.of(set.set().require()).equals(identity));
+        await().atMost(TIMEOUT).until(() -> SetIdentity.of(set.set().require()).equals(identity));
     }
 
     @Test
@@ -288,7 +288,7 @@ final class DisasterRecoveryIT {
 
         NamespaceBackup.of(set).removeFromMetadata(leftover, "finalizers");
         client().resource(leftover).delete();
-        await().atMost(PATIENCE).until(() -> pod(set) != null);
+        await().atMost(TIMEOUT).until(() -> pod(set) != null);
         assertThat(pod(set).getSpec().getInitContainers().getFirst().getArgs()).contains("--path=a.rdb");
     }
 
@@ -296,7 +296,7 @@ final class DisasterRecoveryIT {
     void a_set_whose_pvcs_came_back_empty_starts_only_with_approval(@TempDir Path disks) throws IOException {
         OperatedSet set = new OperatedSet(client(), ELSEWHERE, "hollow");
         retainedPvc(set, 0);
-        try (FakeKubelet _ = kubelet.beside(ELSEWHERE, disks)) {
+        try (FakeKubelet _ = kubelet.forNamespace(ELSEWHERE, disks)) {
             set.create("{replicas: 1, " + VOLUMES + "}");
             awaitBlocked(set, "volumes of an earlier set");
 
@@ -326,7 +326,7 @@ final class DisasterRecoveryIT {
         assertThat(pod(set)).isNull();
 
         set.annotate("allow-data-loss", "0");
-        await().atMost(PATIENCE).until(() -> pod(set) != null);
+        await().atMost(TIMEOUT).until(() -> pod(set) != null);
     }
 
     /// Simulates a restore into a new cluster whose operator has another default image. Velero restores volume data
@@ -335,9 +335,9 @@ final class DisasterRecoveryIT {
     void an_outdated_pod_is_left_alone_until_velero_has_filled_its_volume() {
         OperatedSet set = new OperatedSet(client(), DRY, "filling");
         set.create("{replicas: 1, " + VOLUMES + "}");
-        await().atMost(PATIENCE).until(() -> pod(set) != null);
+        await().atMost(TIMEOUT).until(() -> pod(set) != null);
         set.patch("{paused: true}");
-        await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
+        await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.PAUSED);
         NamespaceBackup backup = NamespaceBackup.of(set);
         backup.deleteAll();
         Pod saved = backup.children().stream()
@@ -357,7 +357,7 @@ final class DisasterRecoveryIT {
 
         set.patch("{paused: false}");
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(podUids(DRY)).contains(restored.getMetadata().getUid());
             assertThat(set.status().phaseReason()).contains("Waiting for Velero to restore the volumes of filling-0");
         });
@@ -376,7 +376,7 @@ final class DisasterRecoveryIT {
                                 true,
                                 "restartCount",
                                 0))));
-        await().atMost(PATIENCE).until(() -> reasons(set).contains("PodsAdopted"));
+        await().atMost(TIMEOUT).until(() -> reasons(set).contains("PodsAdopted"));
     }
 
     @Test
@@ -392,7 +392,7 @@ final class DisasterRecoveryIT {
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"metadata\":{\"annotations\":{\"%s\":null}}}".formatted(option));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 client().resource(pvc).require().getMetadata().getAnnotations())
                         .containsEntry(option, "Prune=false,Delete=false"));
@@ -404,7 +404,7 @@ final class DisasterRecoveryIT {
                 new ObjectMetaBuilder().withName("monday").withNamespace(DRY).build();
         var resource = client().resource(RedisReplicaSetBackup.of(metadata, "absent"));
         resource.create();
-        await().atMost(PATIENCE).until(() -> resource.require().getStatus().phase() == BackupPhase.PENDING);
+        await().atMost(TIMEOUT).until(() -> resource.require().getStatus().phase() == BackupPhase.PENDING);
         Instant then = Instant.parse("2026-05-01T03:00:00Z");
         BackupStatus completed = BackupStatus.NEW
                 .withNextAttempt("uid", "absent-1", new BackupStore(null, "backups"), then)
@@ -414,14 +414,14 @@ final class DisasterRecoveryIT {
             backup.setStatus(completed);
             return backup;
         });
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !resource.require().getMetadata().getAnnotations().isEmpty());
         metadata.setAnnotations(resource.require().getMetadata().getAnnotations());
 
         resource.delete();
         client().resource(RedisReplicaSetBackup.of(metadata, "absent")).create();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(resource.require().getStatus()).isEqualTo(completed));
     }
 
@@ -433,14 +433,14 @@ final class DisasterRecoveryIT {
     }
 
     private static void awaitBlocked(OperatedSet set, String cause) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().phase()).isEqualTo(Phase.BLOCKED);
             assertThat(set.status().phaseReason()).contains(cause);
         });
     }
 
     private static void awaitServing(OperatedSet set) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             RedisReplicaSet now = set.set().require();
             assertThat(now.getStatus().observedGeneration())
                     .isEqualTo(now.getMetadata().getGeneration());
@@ -455,7 +455,7 @@ final class DisasterRecoveryIT {
     }
 
     private static void awaitOwnership(OperatedSet set) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             NamespaceBackup now = NamespaceBackup.of(set);
             assertThat(now.children())
                     .filteredOn(child ->
@@ -472,7 +472,7 @@ final class DisasterRecoveryIT {
                 new HostAndPort(endpoints(set).getFirst().getAddresses().getFirst(), NodePorts.MASTER),
                 DefaultJedisClientConfig.builder()
                         .password(password(set, "auth"))
-                        .timeoutMillis((int) PATIENCE.toMillis())
+                        .timeoutMillis((int) TIMEOUT.toMillis())
                         .build());
     }
 

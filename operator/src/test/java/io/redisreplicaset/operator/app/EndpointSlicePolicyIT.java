@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +60,7 @@ final class EndpointSlicePolicyIT {
             client.resource(object).create();
         }
         await("the policy is in force")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(() ->
                                 client.resource(slice("probe", "shop")).dryRun().create())
                         .hasMessageContaining("denied request"));

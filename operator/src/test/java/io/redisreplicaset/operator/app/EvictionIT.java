@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,14 +39,14 @@ final class EvictionIT {
                     .toList();
             // Pause the set so that the operator does not recreate the evicted pod yet.
             set.patch("{paused: true}");
-            await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
+            await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.PAUSED);
 
-            await().atMost(PATIENCE).until(() -> evict(drain, replicas.getFirst()));
+            await().atMost(TIMEOUT).until(() -> evict(drain, replicas.getFirst()));
             assertThat(evict(drain, replicas.getLast())).isFalse();
             assertThat(evict(drain, master)).isFalse();
 
             set.patch("{paused: false}");
-            await().atMost(PATIENCE).until(() -> evict(drain, master));
+            await().atMost(TIMEOUT).until(() -> evict(drain, master));
         } finally {
             controller.destroyForcibly().onExit().join();
         }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// restarts the process when it exits, and reports the pod status to the API server.
 @NullMarked
 final class FakeKubelet implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration SYNC_PERIOD = Duration.ofMillis(50);
     private static final String ADMIN = ":9121/readyz";
 
     /// Matches the pod's readiness probe, so a process that stalls briefly stays ready.
@@ -54,7 +54,7 @@ final class FakeKubelet implements AutoCloseable {
     /// @param program the data node executable
     /// @param directory holds the pods' volumes
     FakeKubelet(KubernetesClient client, String namespace, Path program, Path directory) {
-        this(client, namespace, program, directory, LOOK);
+        this(client, namespace, program, directory, SYNC_PERIOD);
     }
 
     /// @param period the interval between pod syncs, and between readiness probes
@@ -63,7 +63,7 @@ final class FakeKubelet implements AutoCloseable {
     }
 
     /// Creates a kubelet for another namespace, whose pod IPs do not overlap with this kubelet's.
-    FakeKubelet beside(String otherNamespace, Path otherDirectory) {
+    FakeKubelet forNamespace(String otherNamespace, Path otherDirectory) {
         return new FakeKubelet(client, otherNamespace, program, otherDirectory, period, addresses.share());
     }
 
@@ -85,7 +85,7 @@ final class FakeKubelet implements AutoCloseable {
     }
 
     /// Sets the data node executable for processes that start from now on.
-    void startsFromNowOn(Path other) {
+    void useProgram(Path other) {
         program = other;
     }
 
@@ -114,7 +114,7 @@ final class FakeKubelet implements AutoCloseable {
     private void run() {
         try {
             while (!isClosed) {
-                lookAtAll();
+                syncAll();
                 Thread.sleep(period);
             }
         } catch (InterruptedException over) {
@@ -124,20 +124,20 @@ final class FakeKubelet implements AutoCloseable {
 
     /// Syncs all pods. A failure is only logged: if the kubelet thread died, tests would time out with no visible
     /// cause.
-    private void lookAtAll() {
+    private void syncAll() {
         try {
             client.pods()
                     .inNamespace(namespace)
                     .withLabel(Labels.SET)
                     .list()
                     .getItems()
-                    .forEach(this::look);
+                    .forEach(this::sync);
         } catch (RuntimeException failed) {
             System.err.println("kubelet of " + namespace + ": " + failed);
         }
     }
 
-    private void look(Pod pod) {
+    private void sync(Pod pod) {
         String uid = pod.getMetadata().getUid();
         if (lost.contains(uid)) {
             return;
@@ -145,7 +145,7 @@ final class FakeKubelet implements AutoCloseable {
         try {
             Container container = containers.get(uid);
             if (pod.getMetadata().getDeletionTimestamp() != null) {
-                end(pod, container);
+                terminate(pod, container);
             } else if (container == null) {
                 if (!transfers.initialize(pod, disk(pod))) {
                     return;
@@ -154,8 +154,8 @@ final class FakeKubelet implements AutoCloseable {
                 containers.put(uid, made);
                 Thread.ofVirtual().name("probe-" + pod.getMetadata().getName()).start(made::probe);
             } else {
-                container.tls.follow(pod);
-                container.look();
+                container.tls.refresh(pod);
+                container.sync();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -175,7 +175,7 @@ final class FakeKubelet implements AutoCloseable {
         return transfers;
     }
 
-    private void end(Pod pod, @Nullable Container container) {
+    private void terminate(Pod pod, @Nullable Container container) {
         if (container != null && container.process.isAlive()) {
             container.process.destroy();
             return;
@@ -205,7 +205,7 @@ final class FakeKubelet implements AutoCloseable {
         private final TlsVolume tls;
         private volatile Process process;
         private int restarts;
-        private String told = "";
+        private String reportedState = "";
 
         /// The process that passed the readiness probe.
         private volatile @Nullable Process ready;
@@ -226,7 +226,7 @@ final class FakeKubelet implements AutoCloseable {
                 Files.deleteIfExists(disk.resolve(file));
             }
             this.tls = new TlsVolume(client, disk.resolve("tls"));
-            tls.follow(pod);
+            tls.refresh(pod);
             this.process = start();
         }
 
@@ -249,7 +249,7 @@ final class FakeKubelet implements AutoCloseable {
                 // No Sentinel port: Debian's redis-sentinel may hold 26379 on every address of this machine.
                 command.addAll(List.of("--replicaset-sentinel-port", "0"));
             }
-            command.replaceAll(tls::outside);
+            command.replaceAll(tls::withLocalPath);
             command.addAll(List.of("--bind", address, "--admin-bind", address, "--enable-debug-command", "yes"));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
@@ -283,13 +283,13 @@ final class FakeKubelet implements AutoCloseable {
         }
 
         /// Reports status changes, and restarts the process if it has exited.
-        void look() throws IOException {
+        void sync() throws IOException {
             boolean isAlive = process.isAlive();
             boolean isReady = isAlive && process.equals(ready);
             String now = process.pid() + " " + isAlive + " " + isReady;
-            if (!now.equals(told)) {
+            if (!now.equals(reportedState)) {
                 client.resource(status(isAlive, isReady)).patchStatus();
-                told = now;
+                reportedState = now;
             }
             if (!isAlive) {
                 restarts++;
@@ -338,10 +338,10 @@ final class FakeKubelet implements AutoCloseable {
             int failures = 0;
             try {
                 while (!isClosed && containers.containsKey(pod.getMetadata().getUid())) {
-                    Process asked = process;
-                    failures = answers() ? 0 : failures + 1;
+                    Process probed = process;
+                    failures = passesProbe() ? 0 : failures + 1;
                     if (failures == 0) {
-                        ready = asked;
+                        ready = probed;
                     } else if (failures >= PROBE_FAILURES) {
                         ready = null;
                     }
@@ -352,7 +352,7 @@ final class FakeKubelet implements AutoCloseable {
             }
         }
 
-        private boolean answers() {
+        private boolean passesProbe() {
             try {
                 HttpURLConnection probe = (HttpURLConnection)
                         URI.create("http://" + address + ADMIN).toURL().openConnection();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 /// Stands in for the kubelet and the Job controller for containers of the operator image. Runs the real command in this
 /// process, with Secrets written to directories and host names replaced by pod IPs.
 @NullMarked
-record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
+record FakeTransfers(KubernetesClient client, String namespace, Path directory) {
     /// Runs the init container of a pod, if it has one. One that has failed is not run again.
     ///
     /// @return whether the node may start
@@ -60,7 +60,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
             if (pod.get() == null) {
                 pod.create();
                 ContainerStatus end = run(
-                        template.getSpec(), template.getSpec().getContainers().getFirst(), folder);
+                        template.getSpec(), template.getSpec().getContainers().getFirst(), directory);
                 pod.editStatus(now -> now.edit()
                         .editStatus()
                         .withContainerStatuses(end)
@@ -71,34 +71,34 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
     }
 
     /// @param items the keys to mount; empty mounts all keys
-    private static void mount(Secret secret, List<KeyToPath> items, Path place) throws IOException {
+    private static void mount(Secret secret, List<KeyToPath> items, Path mountDirectory) throws IOException {
         List<KeyToPath> all = secret.getData().keySet().stream()
                 .map(key -> new KeyToPath(key, null, key))
                 .toList();
         for (KeyToPath item : items.isEmpty() ? all : items) {
             Files.write(
-                    place.resolve(item.getPath()),
+                    mountDirectory.resolve(item.getPath()),
                     Base64.getDecoder().decode(secret.getData().get(item.getKey())));
         }
     }
 
     private ContainerStatus run(PodSpec pod, Container container, Path disk) throws IOException {
-        Path root = Files.createTempDirectory(folder, "transfer");
-        List<String> words = new ArrayList<>(container.getArgs());
+        Path root = Files.createTempDirectory(directory, "transfer");
+        List<String> args = new ArrayList<>(container.getArgs());
         for (VolumeMount mount : container.getVolumeMounts()) {
             Volume volume = pod.getVolumes().stream()
                     .filter(each -> each.getName().equals(mount.getName()))
                     .findFirst()
                     .orElseThrow();
-            Path place = Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
+            Path mountDirectory = Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
             if (volume.getSecret() != null) {
                 Secret secret = client.secrets()
                         .inNamespace(namespace)
                         .withName(volume.getSecret().getSecretName())
                         .require();
-                mount(secret, volume.getSecret().getItems(), place);
+                mount(secret, volume.getSecret().getItems(), mountDirectory);
             }
-            words.replaceAll(word -> word.replace("=" + mount.getMountPath(), "=" + place));
+            args.replaceAll(word -> word.replace("=" + mount.getMountPath(), "=" + mountDirectory));
         }
         for (Pod node : client.pods()
                 .inNamespace(namespace)
@@ -106,12 +106,12 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
                 .list()
                 .getItems()) {
             String host = node.getMetadata().getName() + "." + node.getSpec().getSubdomain() + "." + namespace + ".svc";
-            words.replaceAll(
+            args.replaceAll(
                     word -> word.replace(host, String.valueOf(node.getStatus().getPodIP())));
         }
         Path report = root.resolve("report");
-        words.replaceAll(word -> word.replace(container.getTerminationMessagePath(), report.toString()));
-        int code = RrsMain.line().execute(words.toArray(String[]::new));
+        args.replaceAll(word -> word.replace(container.getTerminationMessagePath(), report.toString()));
+        int code = RrsMain.line().execute(args.toArray(String[]::new));
         return new ContainerStatusBuilder()
                 .withName(container.getName())
                 .withImage(container.getImage())

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.app;
 
 import static io.redisreplicaset.operator.app.UpgradeCluster.NAMESPACE;
-import static io.redisreplicaset.operator.app.UpgradeCluster.PATIENCE;
+import static io.redisreplicaset.operator.app.UpgradeCluster.UPGRADE_TIMEOUT;
 import static io.redisreplicaset.operator.app.UpgradeCluster.THREE_NODES;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitDigest;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitRunning;
@@ -54,7 +54,7 @@ final class FirstReleaseUpgradeIT {
             String digest) {
         static OldSet filled(OperatedSet set) throws IOException {
             awaitRunning(set);
-            await().atMost(PATIENCE)
+            await().atMost(UPGRADE_TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> call(set, "SET", "name", set.name()).equals("OK"));
             cluster.bindPods(set);
@@ -118,7 +118,7 @@ final class FirstReleaseUpgradeIT {
         try (CountingWriter writer = new CountingWriter(() -> call(set, "INCR", "counter"))) {
             writer.assertNoneIsLost();
             deletePods(set, master);
-            await().atMost(PATIENCE)
+            await().atMost(UPGRADE_TIMEOUT)
                     .untilAsserted(() -> assertThat(set.status().phaseReason())
                             .endsWith(": kubectl -n upgrade delete pod " + String.join(" ", replicas)));
             assertThat(pods(set)).hasSize(replicas.length);
@@ -167,7 +167,7 @@ final class FirstReleaseUpgradeIT {
     /// Returns the instructions in the status, after checking that the operator has changed nothing else.
     private static String awaitInstructions(OldSet old) {
         OperatedSet set = old.set();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(UPGRADE_TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().phase()).isEqualTo(Phase.BLOCKED);
             assertThat(cluster.client()
                             .v1()
@@ -195,7 +195,7 @@ final class FirstReleaseUpgradeIT {
     }
 
     private static void awaitNewEpoch(OldSet old) {
-        await().atMost(PATIENCE)
+        await().atMost(UPGRADE_TIMEOUT)
                 .untilAsserted(() -> assertThat(old.set().status().masterEpoch())
                         .as("%s", old.set().status())
                         .isGreaterThan(old.status().epoch()));
@@ -217,7 +217,7 @@ final class FirstReleaseUpgradeIT {
     }
 
     private static void awaitSourceState(OperatedSet set, SourceState state) {
-        await().atMost(PATIENCE)
+        await().atMost(UPGRADE_TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().source())
                         .as("%s", set.status())
                         .isNotNull()
@@ -230,7 +230,7 @@ final class FirstReleaseUpgradeIT {
                 .filter(pod -> List.of(names).contains(pod.getMetadata().getName()))
                 .toList();
         doomed.forEach(pod -> cluster.client().resource(pod).delete());
-        await().atMost(PATIENCE)
+        await().atMost(UPGRADE_TIMEOUT)
                 .untilAsserted(() -> assertThat(uids(pods(set))).doesNotContainAnyElementsOf(uids(doomed)));
     }
 

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +27,7 @@ final class HangingSecretsIT {
     @Test
     void a_running_operator_needs_no_secret_for_a_failover() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "hanging", disks);
-                ApiPath path = new ApiPath(client.getConfiguration());
+                ApiServerProxy path = new ApiServerProxy(client.getConfiguration());
                 OperatorProcess operator = replaceOperator(here, path)) {
             operator.start();
             here.set().create("{replicas: 3}");
@@ -35,7 +35,7 @@ final class HangingSecretsIT {
 
             path.hang(uri -> uri.contains("/secrets"));
             here.set().patch("{config: {maxmemory-policy: allkeys-lru}}");
-            await().atMost(PATIENCE).until(() -> path.hangingRequests() > 0);
+            await().atMost(TIMEOUT).until(() -> path.hangingRequests() > 0);
 
             here.failOver();
         }
@@ -44,7 +44,7 @@ final class HangingSecretsIT {
     @Test
     void a_restarted_operator_needs_only_one_password_of_the_nodes_and_their_certificate() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "hanging-at-start", disks);
-                ApiPath path = new ApiPath(client.getConfiguration())) {
+                ApiServerProxy path = new ApiServerProxy(client.getConfiguration())) {
             OperatedSet set = here.set();
             set.create("{replicas: 3, tls: {}}");
             set.awaitRunning();
@@ -57,16 +57,16 @@ final class HangingSecretsIT {
                 here.kubelet().kill(master);
                 operator.start();
 
-                await().atMost(PATIENCE).untilAsserted(() -> {
+                await().atMost(TIMEOUT).untilAsserted(() -> {
                     assertThat(set.master()).isNotEqualTo(master);
-                    assertThat(set.leadsTo()).isEqualTo(set.master());
+                    assertThat(set.masterEndpoint()).isEqualTo(set.master());
                 });
                 assertThat(path.hangingRequests()).isPositive();
             }
         }
     }
 
-    private static OperatorProcess replaceOperator(OperatedNamespace here, ApiPath path) throws IOException {
+    private static OperatorProcess replaceOperator(OperatedNamespace here, ApiServerProxy path) throws IOException {
         here.operator().close();
         String namespace = here.set().namespace();
         return new OperatorProcess(

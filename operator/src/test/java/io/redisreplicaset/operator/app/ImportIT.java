@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.FreePorts;
-import io.redisreplicaset.operator.MovingWriters;
+import io.redisreplicaset.operator.CutOverWriters;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.RealRedis;
 import io.redisreplicaset.operator.api.ConditionType;
@@ -20,7 +20,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.tls.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class ImportIT {
     private volatile String masterAddress = "";
 
     @Test
-    void a_set_follows_a_redis_through_mishaps_and_takes_its_writes_over_without_a_loss(@TempDir Path directory)
+    void a_set_replicates_from_redis_through_failures_and_cuts_over_without_losing_a_write(@TempDir Path directory)
             throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource(new NamespaceBuilder()
@@ -56,22 +56,22 @@ final class ImportIT {
                         .endMetadata()
                         .build())
                 .create();
-        int port = FreePorts.inARow(2);
+        int port = FreePorts.findConsecutive(2);
         Kubectl kubectl = Kubectl.of(client.getConfiguration(), NAMESPACE, directory);
         try (RealRedis redis = redis(directory.resolve("redis"), port);
                 FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, directory);
-                MovingWriters writers = new MovingWriters(() -> NodeTalk.open(port), this::master)) {
+                CutOverWriters writers = new CutOverWriters(() -> TestNodeClient.open(port), this::master)) {
             try (OperatorProcess _ = operator("first")) {
                 beginWithMistakes(port + 1);
                 loseTheMaster(kubelet, redis);
-                beRefusedTheFence(kubectl, redis);
+                failCutoverWithoutPermission(kubectl, redis);
             }
             // Two new operators run at once, with none of the first one's in-memory state.
             try (OperatorProcess _ = operator("second");
                     OperatorProcess _ = operator("third")) {
                 cutOver(kubectl, redis, writers);
                 set.patch("{source: null}");
-                await().atMost(PATIENCE).until(() -> set.status().source() == null);
+                await().atMost(TIMEOUT).until(() -> set.status().source() == null);
             }
             redis.killAndStart();
             assertThat(redis.ask("SET", "late", "1")).startsWith("-NOREPLICAS");
@@ -93,11 +93,11 @@ final class ImportIT {
                 "tls-cert-file tls.crt\ntls-key-file tls.key\ntls-ca-cert-file ca.crt",
                 "enable-debug-command yes\nrepl-backlog-size 64mb");
         redis.ask("DEBUG", "POPULATE", "20000");
-        assertThat(redis.ask(userOfThePage())).isEqualTo("OK");
+        assertThat(redis.ask(documentedAclCommand())).isEqualTo("OK");
         return redis;
     }
 
-    private static String[] userOfThePage() {
+    private static String[] documentedAclCommand() {
         return new CommittedFile("docs/import.md")
                 .text()
                 .lines()
@@ -117,7 +117,7 @@ final class ImportIT {
                 + ", username: importer, secretRef: {name: absent},"
                 + " tls: {caSecretName: old-tls, secretName: old-tls}}}");
         awaitState(SourceState.FAILING, "Secret absent has no key password");
-        assertThat(ask("SET", "early", "1")).startsWith("-READONLY");
+        assertThat(call("SET", "early", "1")).startsWith("-READONLY");
 
         set.patch("{source: {secretRef: {name: wrong}}}");
         awaitState(SourceState.FAILING, "No subject alternative names");
@@ -127,9 +127,9 @@ final class ImportIT {
         awaitState(SourceState.FOLLOWING, "read-only");
         set.awaitRunning();
         for (Pod pod : client.pods().inNamespace(NAMESPACE).list().getItems()) {
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
                 try (NodeConnection open = open(pod.getStatus().getPodIP(), NodePorts.REDIS)) {
-                    return NodeTalk.ask(open, "GET", "key:19999").equals("value:19999");
+                    return TestNodeClient.ask(open, "GET", "key:19999").equals("value:19999");
                 }
             });
         }
@@ -138,20 +138,20 @@ final class ImportIT {
     private void loseTheMaster(FakeKubelet kubelet, RealRedis redis) throws IOException {
         long epoch = set.status().masterEpoch();
         kubelet.kill(set.master());
-        await().atMost(PATIENCE).until(() -> set.status().masterEpoch() > epoch);
+        await().atMost(TIMEOUT).until(() -> set.status().masterEpoch() > epoch);
         redis.ask("SET", "after", "the failover");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> ask("GET", "after").equals("the failover"));
+                .until(() -> call("GET", "after").equals("the failover"));
         set.awaitRunning();
         assertThat(redis.ask("INFO", "stats")).contains("sync_partial_err:0").doesNotContain("sync_partial_ok:0");
-        assertThat(ask("SET", "early", "1")).startsWith("-READONLY");
+        assertThat(call("SET", "early", "1")).startsWith("-READONLY");
     }
 
-    private void beRefusedTheFence(Kubectl kubectl, RealRedis redis) throws IOException {
+    private void failCutoverWithoutPermission(Kubectl kubectl, RealRedis redis) throws IOException {
         redis.ask("ACL", "SETUSER", "importer", "-config|set");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(kubectl.run("cutover", "cache").printed())
                         .contains("was not cut over", "can't block writes on the source", "NOPERM"));
         assertThat(redis.ask("SET", "still", "open")).isEqualTo("OK");
@@ -159,8 +159,8 @@ final class ImportIT {
     }
 
     /// Retries the command, because a stall of the test machine can abort a cut-over.
-    private void cutOver(Kubectl kubectl, RealRedis redis, MovingWriters writers) throws IOException {
-        await().atMost(PATIENCE.multipliedBy(2))
+    private void cutOver(Kubectl kubectl, RealRedis redis, CutOverWriters writers) throws IOException {
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() ->
                         assertThat(kubectl.run("cutover", "cache").printed()).contains("no write was lost"));
         Duration gap = writers.verify(this::master);
@@ -169,13 +169,13 @@ final class ImportIT {
                 "Import from redis-server: 0 of %d writes lost; the longest wait of a client %d ms. %s%n",
                 writers.accepted(), gap.toMillis(), condition().message());
         assertThat(redis.ask("SET", "late", "1")).startsWith("-NOREPLICAS");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.reasons())
                         .contains("SourceFailing", "SourceLinked", "CutoverFailed", "CutoverCompleted"));
     }
 
     private void awaitState(SourceState state, String words) {
-        await().atMost(PATIENCE).ignoreException(NoSuchElementException.class).untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreException(NoSuchElementException.class).untilAsserted(() -> {
             SetCondition condition = condition();
             assertThat(condition.reason() + ": " + condition.message())
                     .startsWith(state.word())
@@ -190,10 +190,10 @@ final class ImportIT {
                 .orElseThrow();
     }
 
-    private String ask(String... words) throws IOException {
+    private String call(String... words) throws IOException {
         findTheMaster();
         try (NodeConnection open = master()) {
-            return NodeTalk.ask(open, words);
+            return TestNodeClient.ask(open, words);
         }
     }
 
@@ -204,8 +204,8 @@ final class ImportIT {
     }
 
     private static NodeConnection open(String host, int port) throws IOException {
-        NodeConnection open = NodeConnection.open(host, port, List.of(), PATIENCE);
-        NodeTalk.ask(open, "AUTH", "of-clients");
+        NodeConnection open = NodeConnection.open(host, port, List.of(), TIMEOUT);
+        TestNodeClient.ask(open, "AUTH", "of-clients");
         return open;
     }
 

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,19 +36,19 @@ final class InvalidSpecIT {
             List<String> pods = here.podUids();
             String first = set.master();
             CommittedCrd.apply(client, CommittedCrd.withoutRules());
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
                 set.patch("{replicas: 4, image: other, podLabels: {team: shop}, config: {requirepass: secret}}");
                 return true;
             });
-            await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.INVALID);
+            await().atMost(TIMEOUT).until(() -> set.status().phase() == Phase.INVALID);
             SetCondition refused = accepted(set);
             assertThat(refused.status()).isEqualTo(ConditionStatus.FALSE);
             assertThat(refused.message()).startsWith("spec.config[requirepass]: wanted");
 
             here.failOver();
             set.annotate("switchover-to", first);
-            await().atMost(PATIENCE).until(() -> first.equals(set.status().master()));
-            await().atMost(PATIENCE).until(() -> set.status().readyReplicas() == 3);
+            await().atMost(TIMEOUT).until(() -> first.equals(set.status().master()));
+            await().atMost(TIMEOUT).until(() -> set.status().readyReplicas() == 3);
 
             here.operator().close();
             restarted = OperatedNamespace.startOperator(client, "invalid", UnaryOperator.identity());

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,7 +18,7 @@ import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,17 +84,17 @@ final class LiveChangeIT {
         List.of("cache-auth", "cache-internal", "shop").forEach(name -> putPassword(name, name + "-2"));
         set.edit(spec("config: {timeout: '900'}, auth: {" + SHOP + "}"));
 
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             Secret connection = client.secrets()
                     .inNamespace(NAMESPACE)
                     .withName("cache-connection")
                     .require();
-            String told = NodeSecret.password(connection, "password").orElseThrow();
-            assertThat(askAll("default " + told, "PING")).containsOnly("PONG");
-            return told.equals("cache-auth-2");
+            String published = NodeSecret.password(connection, "password").orElseThrow();
+            assertThat(callAll("default " + published, "PING")).containsOnly("PONG");
+            return published.equals("cache-auth-2");
         });
         awaitCondition("have the desired");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.reasons())
                         .contains("ConfigRejected", "ConfigApplied", "SecretRotated")
                         .doesNotContain("NodeRestarted"));
@@ -103,7 +103,7 @@ final class LiveChangeIT {
     /// Restarts a replica whose mounted Secret files still have their content from pod creation.
     private void restartWithoutAnOperator(FakeKubelet kubelet) {
         kubelet.kill(set.master().equals("cache-1") ? "cache-2" : "cache-1");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> pods().anyMatch(pod ->
                         pod.getStatus().getContainerStatuses().getFirst().getRestartCount() > 0));
 
@@ -121,8 +121,8 @@ final class LiveChangeIT {
         awaitAll("shop shop-2", "PING", "-WRONGPASS");
         awaitAll("default cache-auth-2", "CONFIG GET timeout", "timeout 0");
         await("the restarted node logs in at its master")
-                .atMost(PATIENCE)
-                .until(() -> askAll("default cache-auth-2", "INFO replication")
+                .atMost(TIMEOUT)
+                .until(() -> callAll("default cache-auth-2", "INFO replication")
                         .toString()
                         .contains("connected_slaves:2"));
     }
@@ -133,9 +133,9 @@ final class LiveChangeIT {
 
         set.edit("resources: {limits: {memory: 600Mi, ephemeral-storage: 1Gi}}");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !Objects.equals(revision, set.status().revision()));
-        await().atMost(PATIENCE).until(() -> set.status().updatedReplicas() == 3);
+        await().atMost(TIMEOUT).until(() -> set.status().updatedReplicas() == 3);
         assertThat(set.reasons()).doesNotContain("RollingUpdateStarted");
         assertThat(pods())
                 .allSatisfy(pod -> assertThat(pod.getSpec()
@@ -149,7 +149,7 @@ final class LiveChangeIT {
     private void resizeAsTheApiServerRefuses() {
         set.edit("resources: {limits: {memory: 600Mi, ephemeral-storage: 2Gi}}");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(set.reasons()).contains("NodeResized", "RestartRequired", "RollingUpdateStarted"));
         assertThat(pods()).anyMatch(pod -> !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION));
@@ -160,28 +160,28 @@ final class LiveChangeIT {
     }
 
     private void awaitCondition(String words) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .anyMatch(each -> each.type() == ConditionType.CONFIG_APPLIED
                                 && each.message().contains(words)));
     }
 
     private void awaitAll(String login, String command, String beginning) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() ->
-                        assertThat(askAll(login, command)).hasSize(3).allMatch(reply -> reply.startsWith(beginning)));
+                        assertThat(callAll(login, command)).hasSize(3).allMatch(reply -> reply.startsWith(beginning)));
     }
 
     /// Returns each data node's reply to the command, or its AUTH error.
-    private List<String> askAll(String login, String command) throws IOException {
+    private List<String> callAll(String login, String command) throws IOException {
         List<String> replies = new ArrayList<>();
         for (Pod pod : pods().toList()) {
             try (NodeConnection open =
-                    NodeConnection.open(pod.getStatus().getPodIP(), NodePorts.REDIS, List.of(), PATIENCE)) {
-                String admitted = NodeTalk.ask(open, ("AUTH " + login).split(" ", -1));
-                replies.add(admitted.equals("OK") ? NodeTalk.ask(open, command.split(" ", -1)) : admitted);
+                    NodeConnection.open(pod.getStatus().getPodIP(), NodePorts.REDIS, List.of(), TIMEOUT)) {
+                String admitted = TestNodeClient.ask(open, ("AUTH " + login).split(" ", -1));
+                replies.add(admitted.equals("OK") ? TestNodeClient.ask(open, command.split(" ", -1)) : admitted);
             }
         }
         return replies;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A Kubernetes node is lost under a `Quorum` set. The API server and the data nodes are real; the test plays the
 /// scheduler and the node controller.
 final class NodeLossIT {
-    private static final Duration PATIENCE = OperatedSet.PATIENCE;
+    private static final Duration TIMEOUT = OperatedSet.TIMEOUT;
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -45,13 +45,13 @@ final class NodeLossIT {
         try (OperatedNamespace here =
                 start("loss-cache", disks, "nodeFailure: {replacePodAfterSeconds: 1}", "a", "b", "c")) {
             OperatedSet set = here.set();
-            await().atMost(PATIENCE).until(() -> faultTolerance(set).equals("VotersSpread"));
+            await().atMost(TIMEOUT).until(() -> faultTolerance(set).equals("VotersSpread"));
             Pod lost = pod(here, set.master());
             String name = lost.getMetadata().getName();
 
             Runnable powerOn = here.kubelet().lose(lost);
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.master()).isNotEqualTo(name);
                 assertThat(set.status().readyReplicas()).isEqualTo(2);
                 assertThat(faultTolerance(set)).isEqualTo("VotersMissing");
@@ -63,16 +63,16 @@ final class NodeLossIT {
                     .isEqualTo(lost.getMetadata().getUid());
 
             setReady(lost.getSpec().getNodeName(), "Unknown");
-            await().atMost(PATIENCE).until(() -> !here.told("PodReplaced").isEmpty());
+            await().atMost(TIMEOUT).until(() -> !here.eventMessages("PodReplaced").isEmpty());
             set.awaitRunning();
             assertThat(uid(here, name)).isNotEqualTo(lost.getMetadata().getUid());
 
             powerOn.run();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
-                    .until(() -> here.askAt(lost.getStatus().getPodIP(), "SET", "key", "stale")
+                    .until(() -> here.callAt(lost.getStatus().getPodIP(), "SET", "key", "stale")
                             .matches(".*(READONLY|NOREPLICAS).*"));
-            assertThat(here.ask(set.master(), "GET", "key")).isEqualTo("value");
+            assertThat(here.call(set.master(), "GET", "key")).isEqualTo("value");
         }
     }
 
@@ -87,7 +87,7 @@ final class NodeLossIT {
             here.kubelet().lose(lost);
             setReady(lost.getSpec().getNodeName(), "Unknown");
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.status().phaseReason())
                         .contains(name + " is on Kubernetes node", "new volume after 600 s");
                 assertThat(pod(here, name).getMetadata().getLabels()).doesNotContainKey(Labels.ROLE);
@@ -95,11 +95,11 @@ final class NodeLossIT {
             assertThat(uid(here, name)).isEqualTo(lost.getMetadata().getUid());
 
             set.patch("{nodeFailure: {replaceVolumeAfterSeconds: 1}}");
-            await().atMost(PATIENCE).until(() -> !here.told("VolumeReplaced").isEmpty());
+            await().atMost(TIMEOUT).until(() -> !here.eventMessages("VolumeReplaced").isEmpty());
             set.awaitRunning();
 
             assertThat(NodeVolumes.mountedBy(pod(here, name))).contains("data-" + name + "-r1");
-            assertThat(here.ask(name, "GET", "key")).isEqualTo("value");
+            assertThat(here.call(name, "GET", "key")).isEqualTo("value");
             assertThat(client.persistentVolumeClaims()
                             .inNamespace(set.namespace())
                             .withLabel(Labels.REPLACED)
@@ -119,13 +119,13 @@ final class NodeLossIT {
             List<String> uids = here.podUids();
             List<Pod> lost = List.of(pod(here, replicas(here).getFirst()), pod(here, set.master()));
             List<Runnable> powerOn = lost.stream().map(here.kubelet()::lose).toList();
-            await().atMost(PATIENCE).until(() -> set.status().readyReplicas() == 1);
+            await().atMost(TIMEOUT).until(() -> set.status().readyReplicas() == 1);
             lost.forEach(pod -> {
                 setReady(pod.getSpec().getNodeName(), "Unknown");
                 setReady(pod, "False");
             });
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.status().phaseReason()).contains("is not replaced while no master");
                 assertThat(client.discovery()
                                 .v1()
@@ -142,10 +142,10 @@ final class NodeLossIT {
             powerOn.forEach(Runnable::run);
             set.awaitRunning();
             assertThat(here.podUids()).isEqualTo(uids);
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                assertThat(set.leadsTo()).isEqualTo(set.master());
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(set.masterEndpoint()).isEqualTo(set.master());
                 assertThat(selectedBy(here, "cache-sentinel")).hasSize(3);
-                assertThat(here.ask(set.master(), "GET", "key")).isEqualTo("value");
+                assertThat(here.call(set.master(), "GET", "key")).isEqualTo("value");
             });
         }
     }
@@ -156,26 +156,26 @@ final class NodeLossIT {
         try (OperatedNamespace here =
                 start("loss-crowd", disks, "nodeSelector: {node-loss: loss-crowd}", "a", "a", "b")) {
             OperatedSet set = here.set();
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(faultTolerance(set)).isEqualTo("VotersConcentrated");
-                assertThat(here.told("VotersConcentrated"))
+                assertThat(here.eventMessages("VotersConcentrated"))
                         .anyMatch(message -> message.contains("cache-0, cache-1 run on Kubernetes node loss-crowd-a"));
             });
-            assertThat(here.told("ReplicaMoved")).isEmpty();
+            assertThat(here.eventMessages("ReplicaMoved")).isEmpty();
             List<String> uids = here.podUids();
 
             createKubernetesNode(set.namespace(), "c");
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                assertThat(here.told("ReplicaMoved")).isNotEmpty();
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(here.eventMessages("ReplicaMoved")).isNotEmpty();
                 assertThat(here.podUids()).hasSize(3).isNotEqualTo(uids);
             });
             here.pods().stream()
                     .filter(pod -> pod.getSpec().getNodeName() == null)
                     .forEach(pod -> bind(pod, "c"));
             set.awaitRunning();
-            await().atMost(PATIENCE).until(() -> faultTolerance(set).equals("VotersSpread"));
-            assertThat(here.ask(set.master(), "GET", "key")).isEqualTo("value");
+            await().atMost(TIMEOUT).until(() -> faultTolerance(set).equals("VotersSpread"));
+            assertThat(here.call(set.master(), "GET", "key")).isEqualTo("value");
         }
     }
 
@@ -190,9 +190,9 @@ final class NodeLossIT {
             for (int ordinal = hosts.length - 1; ordinal >= 0; ordinal--) {
                 bind(pod(here, "cache-" + ordinal), hosts[ordinal]);
             }
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
-                            here.ask(here.set().master(), "SET", "key", "value").equals("OK"));
+                            here.call(here.set().master(), "SET", "key", "value").equals("OK"));
             return here;
         } catch (RuntimeException | AssertionError failed) {
             here.close();

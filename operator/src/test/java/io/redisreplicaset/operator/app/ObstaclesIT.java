@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -59,7 +59,7 @@ final class ObstaclesIT {
 
     /// Deletes the cluster-wide rules, because other tests share the API server.
     @AfterEach
-    void liftRules() {
+    void deleteRules() {
         rules.forEach(rule -> client.resource(rule).delete());
     }
 
@@ -111,7 +111,7 @@ final class ObstaclesIT {
 
             pods.withName("cache-0").delete();
             client.resource(quota).delete();
-            Pod pod = await().atMost(PATIENCE)
+            Pod pod = await().atMost(TIMEOUT)
                     .until(() -> pods.withName("cache-0").get(), Objects::nonNull);
             client.raw("/api/v1/namespaces/crowded/pods/cache-0/binding", "POST", """
                     {"metadata": {"name": "cache-0"}, "target": {"kind": "Node", "name": "worker"}}""");
@@ -137,9 +137,9 @@ final class ObstaclesIT {
 
             // Reconciles of one name are serialized and Events are written in order, so Paused follows any warning.
             here.set().create("{paused: true}");
-            await().atMost(PATIENCE).until(() -> here.set().reasons().contains("Paused"));
+            await().atMost(TIMEOUT).until(() -> here.set().reasons().contains("Paused"));
 
-            assertThat(here.told("ReconcileFailed")).isEmpty();
+            assertThat(here.eventMessages("ReconcileFailed")).isEmpty();
         }
     }
 
@@ -159,17 +159,17 @@ final class ObstaclesIT {
                   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: deleted}}
                   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [serviceaccounts]}]
                 """.formatted(webhook.getLocalPort())));
-        webhook.setSoTimeout((int) PATIENCE.toMillis());
-        FutureTask<Void> heeded = new FutureTask<>(() -> {
+        webhook.setSoTimeout((int) TIMEOUT.toMillis());
+        FutureTask<Void> webhookCalled = new FutureTask<>(() -> {
             webhook.accept().close();
             return null;
         });
-        Thread.ofVirtual().start(heeded);
-        await().atMost(PATIENCE).until(() -> {
+        Thread.ofVirtual().start(webhookCalled);
+        await().atMost(TIMEOUT).until(() -> {
             client.resource("---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: probe, namespace: deleted}}")
                     .dryRun()
                     .create();
-            return heeded.isDone();
+            return webhookCalled.isDone();
         });
     }
 
@@ -214,12 +214,12 @@ final class ObstaclesIT {
         var backup =
                 client.resources(RedisReplicaSetBackup.class).inNamespace(NAME).withName("now");
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(backup.require().getStatus().message()).contains("no jobs.CREATE. Change the spec"));
 
         deny(List.of());
-        Job job = await().atMost(PATIENCE)
+        Job job = await().atMost(TIMEOUT)
                 .until(() -> client.batch().v1().jobs().inNamespace(NAME).list().getItems(), jobs -> !jobs.isEmpty())
                 .getFirst();
         // No Job controller runs, so the test creates the Event for the rejected pod.
@@ -228,9 +228,9 @@ final class ObstaclesIT {
                  reason: FailedCreate, message: 'Error creating: pods "now" is forbidden: exceeded quota: team',
                  involvedObject: {kind: Job, namespace: obstructed, name: %s, uid: %s}}""".formatted(job.getMetadata().getName(), job.getMetadata().getUid()));
         String refusal = "exceeded quota: team. Raise the ResourceQuota";
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(backup.require().getStatus().message()).contains(refusal);
-            assertThat(here.told("ReconcileFailed")).anyMatch(message -> message.contains(refusal));
+            assertThat(here.eventMessages("ReconcileFailed")).anyMatch(message -> message.contains(refusal));
         });
         backup.delete();
     }
@@ -258,24 +258,24 @@ final class ObstaclesIT {
     }
 
     private static void awaitObstacle(OperatedNamespace here, String reason, String text) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(here.set().status().phaseReason()).contains(text);
             assertThat(condition(here.set(), "Obstructed"))
                     .startsWith("TRUE " + reason)
                     .contains(text);
-            assertThat(here.told("ReconcileFailed")).anyMatch(message -> message.contains(text));
+            assertThat(here.eventMessages("ReconcileFailed")).anyMatch(message -> message.contains(text));
         });
     }
 
     private void awaitUnrouted() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(List.of("Ready", "MasterAvailable"))
                         .allSatisfy(type -> assertThat(condition(set, type)).startsWith("FALSE ServiceNotRouted")));
     }
 
     private void awaitRecovery() {
         set.awaitRunning();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(condition(set, "Obstructed")).startsWith("FALSE");
             assertThat(condition(set, "Reconciling")).startsWith("FALSE");
             assertThat(condition(set, "Ready")).startsWith("TRUE");
@@ -283,7 +283,7 @@ final class ObstaclesIT {
     }
 
     private void awaitHealth(GitOpsHealth health, String expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(health.of(set)).isEqualTo(expected));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(health.of(set)).isEqualTo(expected));
     }
 
     /// Returns the condition as text, or "" if it is not for the current generation, which `kubectl wait` requires too.
@@ -309,7 +309,7 @@ final class ObstaclesIT {
                 .withNamespace(NAME)
                 .endMetadata()
                 .build();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(
                                 () -> client.resource(probe).dryRun().create())
                         .hasMessageContaining("round " + round + "."));

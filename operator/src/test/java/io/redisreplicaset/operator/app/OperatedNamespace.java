@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 /// A new namespace with a kubelet and an operator of its own.
 record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess operator) implements AutoCloseable {
     /// Long enough for a busy machine, but shorter than the time for which an API request can hang.
-    private static final Duration FAILOVER = Duration.ofSeconds(20);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(20);
 
     /// @param as derives the operator's client configuration from the test's
     static OperatedNamespace open(KubernetesClient client, String name, Path disks, UnaryOperator<ConfigBuilder> as)
@@ -76,7 +76,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
     }
 
     /// The messages of the Events of one reason.
-    List<String> told(String reason) {
+    List<String> eventMessages(String reason) {
         return set.client().v1().events().inNamespace(set.namespace()).list().getItems().stream()
                 .filter(event -> reason.equals(event.getReason()))
                 .map(event -> event.getMessage())
@@ -84,7 +84,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
     }
 
     /// Sends a command to a data node, authenticated with the application password.
-    String ask(String node, String... words) throws IOException {
+    String call(String node, String... words) throws IOException {
         String address = set.client()
                 .pods()
                 .inNamespace(set.namespace())
@@ -92,27 +92,27 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                 .require()
                 .getStatus()
                 .getPodIP();
-        return askAt(address, words);
+        return callAt(address, words);
     }
 
     /// Sends a command that will not end, from a thread of its own.
-    void begin(String node, String... words) {
+    void callInBackground(String node, String... words) {
         Thread.ofVirtual().start(() -> {
             try {
-                ask(node, words);
+                call(node, words);
             } catch (IOException unanswered) {
                 // The caller watches the set instead.
             }
         });
     }
 
-    String askAt(String address, String... words) throws IOException {
+    String callAt(String address, String... words) throws IOException {
         try (NodeConnection connection = NodeConnection.open(address, 6379, List.of(), Duration.ofSeconds(10))) {
-            NodeTalk.ask(
+            TestNodeClient.ask(
                     connection,
                     "AUTH",
                     NodeSecret.password(secret("cache-auth"), "password").orElseThrow());
-            return NodeTalk.ask(connection, words);
+            return TestNodeClient.ask(connection, words);
         }
     }
 
@@ -120,11 +120,11 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
     void failOver() {
         String before = set.master();
         kubelet.kill(before);
-        await().atMost(FAILOVER).untilAsserted(() -> {
+        await().atMost(FAILOVER_TIMEOUT).untilAsserted(() -> {
             String master = set.master();
             assertThat(master).as("the master").isNotEqualTo(before);
-            assertThat(set.leadsTo()).isEqualTo(master);
-            assertThat(ask(master, "SET", "after", "failover")).isEqualTo("OK");
+            assertThat(set.masterEndpoint()).isEqualTo(master);
+            assertThat(call(master, "SET", "after", "failover")).isEqualTo("OK");
         });
     }
 

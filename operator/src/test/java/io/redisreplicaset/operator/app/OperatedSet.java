@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A set, `cache` by default, as its user sees it through the API server.
 record OperatedSet(KubernetesClient client, String namespace, String name) {
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     OperatedSet(KubernetesClient client, String namespace) {
         this(client, namespace, "cache");
@@ -80,7 +80,7 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
     }
 
     void awaitRunning() {
-        awaitRunning(PATIENCE);
+        awaitRunning(TIMEOUT);
     }
 
     void awaitRunning(Duration timeout) {
@@ -107,7 +107,7 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
     }
 
     /// Returns the name of the only pod behind the master Service.
-    String leadsTo() {
+    String masterEndpoint() {
         List<EndpointSlice> slices = client.discovery()
                 .v1()
                 .endpointSlices()

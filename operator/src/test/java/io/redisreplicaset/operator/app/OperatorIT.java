@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static java.time.Duration.ZERO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the production operator against a real API server and real data nodes. Only the kubelet is fake.
 final class OperatorIT {
-    private static final Duration SILENCE = Duration.ofSeconds(3);
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
     private static final int FRESH_OPERATORS = 3;
     private static final Path NODE = CommittedFile.repository().resolve("datanode/target/dist/bin/rrs-node");
     private static int namespaces;
@@ -84,7 +84,7 @@ final class OperatorIT {
     }
 
     @Test
-    void makes_a_set_and_comes_to_rest() throws IOException, InterruptedException {
+    void creates_a_set_and_then_stops_writing() throws IOException, InterruptedException {
         set.create("{replicas: 3}");
         set.awaitRunning();
 
@@ -92,9 +92,9 @@ final class OperatorIT {
         Map<String, String> wanted =
                 new TreeMap<>(Map.of("cache-0", "replica", "cache-1", "replica", "cache-2", "replica"));
         wanted.put(set.master(), "master");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.roles()).isEqualTo(wanted));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.roles()).isEqualTo(wanted));
         // A late probe reply can briefly clear one of these conditions.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .filteredOn(condition -> condition.status() == ConditionStatus.TRUE)
                         .extracting(condition -> condition.type())
@@ -120,28 +120,28 @@ final class OperatorIT {
 
         kubelet.kill(killed);
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.master()).isNotEqualTo(killed));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.master()).isNotEqualTo(killed));
         set.awaitRunning();
         // The role label stays `fenced` until the operator observes the node replicating.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(set.roles()).containsEntry(killed, "replica").containsEntry(set.master(), "master"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(set.reasons()).contains("FailoverStarted", "FailoverCompleted", "NodeRestarted"));
         assertNothingIsWritten();
-        ObservingChecks observing = new ObservingChecks(set);
-        observing.thePageShowsTheFailover(operator.serveDashboard(0), killed);
+        ObservabilityChecks observing = new ObservabilityChecks(set);
+        observing.theDashboardShowsTheFailover(operator.serveDashboard(0), killed);
         observing.itsStagesAreCounted(() -> get("/metrics"));
         Kubectl kubectl = Kubectl.of(client().getConfiguration(), namespace, disks);
         observing.thePluginShowsTheSetAndItsFailover(kubectl, killed);
-        observing.thePluginSaysWhatItCannotDo(kubectl);
+        observing.thePluginReportsErrors(kubectl);
         observing.theBundleHoldsNoSecret(kubectl, disks.resolve("bundle.zip"));
         observing.thePluginPromotes(kubectl, killed);
     }
 
     @Test
-    void clients_are_led_to_the_master_whoever_it_is_and_whatever_becomes_of_the_slice() {
+    void the_service_routes_to_the_master_after_a_failover_and_a_deleted_endpoint_slice() {
         set.create("{replicas: 3}");
         set.awaitRunning();
         Assumptions.assumeTrue(
@@ -149,12 +149,12 @@ final class OperatorIT {
                         .allMatch(pod ->
                                 PodAddresses.isForEndpoints(pod.getStatus().getPodIP())),
                 "only root can give pods addresses that an EndpointSlice may hold");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.leadsTo()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
 
         String killed = set.master();
         kubelet.kill(killed);
-        await().atMost(PATIENCE).until(() -> !killed.equals(set.status().master()));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.leadsTo()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT).until(() -> !killed.equals(set.status().master()));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
 
         client().discovery()
                 .v1()
@@ -162,7 +162,7 @@ final class OperatorIT {
                 .inNamespace(namespace)
                 .withName("cache-master")
                 .delete();
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.leadsTo()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
     }
 
     @Test
@@ -180,7 +180,7 @@ final class OperatorIT {
             operator = operator("operator-" + (fresh + 1));
             awaitMetrics("rrs_operator_set_nodes_ready{namespace=\"" + namespace + "\",set=\"cache\"}");
             hasFoundNothing =
-                    await().pollDelay(SILENCE).until(set::versions, _ -> true).equals(before);
+                    await().pollDelay(QUIET_PERIOD).until(set::versions, _ -> true).equals(before);
         }
 
         assertThat(hasFoundNothing).as("one of them changes nothing").isTrue();
@@ -210,7 +210,7 @@ final class OperatorIT {
             image = "registry.example.com/node:2";
             operator = operator("operator-2");
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(client().pods()
                                     .inNamespace(namespace)
                                     .list()
@@ -253,9 +253,9 @@ final class OperatorIT {
             for (int round = 0; round < 3; round++) {
                 String master = set.master();
                 kubelet.kill(master);
-                await().atMost(PATIENCE).until(() -> !master.equals(set.status().master()));
+                await().atMost(TIMEOUT).until(() -> !master.equals(set.status().master()));
                 set.awaitRunning();
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(set.roles().values())
                                 .containsExactlyInAnyOrder("master", "replica", "replica"));
             }
@@ -269,18 +269,18 @@ final class OperatorIT {
         CommittedCrd.apply(client(), CommittedCrd.withoutRules());
         try {
             // Retry until the CRD without validation rules takes effect.
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
                 set.create("{replicas: 2, config: {requirepass: secret}}");
                 return true;
             });
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(set.status().phase()).isEqualTo(Phase.INVALID));
             assertThat(set.status().conditions())
                     .extracting(condition -> condition.type().word() + " " + condition.status())
                     .containsExactly("Accepted FALSE", "Obstructed FALSE", "Stalled TRUE", "Reconciling FALSE");
             assertThat(set.status().conditions().getFirst().message()).startsWith("spec.config[requirepass]: wanted");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(set.reasons()).containsExactly("SpecRejected"));
             assertThat(set.objects()).isEmpty();
             assertNothingIsWritten();
@@ -293,7 +293,7 @@ final class OperatorIT {
     }
 
     @Test
-    void an_object_that_is_somebody_elses_is_not_taken_over() {
+    void an_object_that_the_set_does_not_own_is_not_adopted() {
         var foreign = new ServiceBuilder()
                 .withNewMetadata()
                 .withName("cache")
@@ -309,7 +309,7 @@ final class OperatorIT {
         client().resource(foreign).create();
         set.create("{replicas: 3}");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.reasons()).contains("ReconcileFailed"));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.reasons()).contains("ReconcileFailed"));
         assertThat(client().resource(foreign).get().getSpec().getSelector()).isEqualTo(Map.of("app", "shop"));
 
         client().resource(foreign).delete();
@@ -317,15 +317,15 @@ final class OperatorIT {
     }
 
     @Test
-    void a_set_hibernates_and_its_service_leads_nowhere_until_it_wakes_up() {
+    void the_service_of_a_hibernated_set_has_no_endpoints_until_it_resumes() {
         set.create("{replicas: 1, persistence: {enabled: true, size: 1Gi}}");
         set.awaitRunning();
         var voters = set.status().voters();
         var slices = client().discovery().v1().endpointSlices().inNamespace(namespace);
-        boolean wasLed = !slices.list().getItems().isEmpty();
+        boolean wasRouted = !slices.list().getItems().isEmpty();
 
         set.patch("{hibernated: true}");
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().phase()).isEqualTo(Phase.HIBERNATED);
             assertThat(set.roles()).isEmpty();
             assertThat(slices.list().getItems())
@@ -335,21 +335,21 @@ final class OperatorIT {
         set.patch("{hibernated: false}");
         set.awaitRunning();
         assertThat(set.status().voters()).isEqualTo(voters);
-        if (wasLed) {
-            await().atMost(PATIENCE)
+        if (wasRouted) {
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
-                    .until(() -> set.leadsTo().equals("cache-0"));
+                    .until(() -> set.masterEndpoint().equals("cache-0"));
         }
     }
 
     @Test
     void services_budget_and_policy_follow_the_spec() {
-        new UpkeepChecks(set).childrenFollowTheSpec();
+        new ChildResourceChecks(set).childrenFollowTheSpec();
     }
 
     @Test
     void volumes_grow_one_at_a_time() {
-        new UpkeepChecks(set).volumesGrowInTurn();
+        new ChildResourceChecks(set).volumesExpandOneAtATime();
     }
 
     @Test
@@ -367,18 +367,18 @@ final class OperatorIT {
     /// late probe reply causes a status write too.
     private void assertNothingIsWritten() {
         await("a window without a write")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(ZERO)
-                .pollInterval(SILENCE)
-                .until(() -> set.versions() + writes(), new Stillness()::holds);
+                .pollInterval(QUIET_PERIOD)
+                .until(() -> set.versions() + writes(), new UnchangedCheck()::holds);
     }
 
     /// Polls, because a metric is updated shortly after the write that it counts.
     private void awaitMetrics(String... lines) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(get("/metrics")).contains(lines));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(get("/metrics")).contains(lines));
     }
 
-    private static final class Stillness {
+    private static final class UnchangedCheck {
         private String last = "";
 
         boolean holds(String now) {

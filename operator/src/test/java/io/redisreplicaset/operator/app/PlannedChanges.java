@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.BindingBuilder;
@@ -40,7 +40,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         set.create("{durability: Quorum, tls: {}, resources: {limits: {memory: " + LIMIT_MIB + "Mi}},"
                 + " persistence: {enabled: true, size: 1Gi, storageClassName: planned}}");
         set.awaitRunning();
-        eventually(() -> told("uri").startsWith("rediss:") && provideVolumes("1Gi"));
+        eventually(() -> connectionValue("uri").startsWith("rediss:") && provideVolumes("1Gi"));
     }
 
     void switchOver(int round) {
@@ -57,7 +57,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
             secret(name).patch(MERGE, "{\"stringData\": {\"password\": \"" + name + round + "\"}}");
         }
         annotate("look", "rotated-" + round);
-        eventually(() -> told("password").equals("cache-auth" + round)
+        eventually(() -> connectionValue("password").equals("cache-auth" + round)
                 && passwordsOfTheSet().equals(List.of("cache-internal" + round))
                 && hasCondition("ConfigApplied"));
     }
@@ -71,10 +71,10 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
 
     /// Renews the certificate under a new CA, which is the slowest kind of renewal.
     void renewCertificate(int round) {
-        String authority = told("ca.crt");
+        String authority = connectionValue("ca.crt");
         secret("cache-tls-ca").delete();
         annotate("look", "renewed-" + round);
-        eventually(() -> !told("ca.crt").contains(authority) && hasCondition("CertificateInForce"));
+        eventually(() -> !connectionValue("ca.crt").contains(authority) && hasCondition("CertificateInForce"));
     }
 
     void growDisks(int round) {
@@ -87,19 +87,19 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
     ///
     /// @return whether all PVCs already had `size`
     private boolean provideVolumes(String size) {
-        List<PersistentVolumeClaim> claims = client().persistentVolumeClaims()
+        List<PersistentVolumeClaim> pvcs = client().persistentVolumeClaims()
                 .inNamespace(set.namespace())
                 .list()
                 .getItems();
-        boolean haveAll = claims.stream()
-                .allMatch(claim -> new Quantity(size)
-                        .equals(claim.getStatus().getCapacity().get("storage")));
-        for (PersistentVolumeClaim claim : claims) {
-            claim.setStatus(new PersistentVolumeClaimStatusBuilder()
+        boolean haveAll = pvcs.stream()
+                .allMatch(pvc -> new Quantity(size)
+                        .equals(pvc.getStatus().getCapacity().get("storage")));
+        for (PersistentVolumeClaim pvc : pvcs) {
+            pvc.setStatus(new PersistentVolumeClaimStatusBuilder()
                     .withPhase("Bound")
-                    .withCapacity(claim.getSpec().getResources().getRequests())
+                    .withCapacity(pvc.getSpec().getResources().getRequests())
                     .build());
-            client().resource(claim).updateStatus();
+            client().resource(pvc).updateStatus();
         }
         return haveAll;
     }
@@ -123,7 +123,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
     }
 
     /// Like `kubectl drain`, cordons the master's Kubernetes node and immediately deletes its pod.
-    void drainMastersHost(int round) {
+    void drainMastersKubernetesNode(int round) {
         schedule();
         Resource<Pod> pod = client().pods().inNamespace(set.namespace()).withName(set.master());
         Pod leaving = pod.require();
@@ -171,7 +171,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
                 .require()));
     }
 
-    private String told(String key) {
+    private String connectionValue(String key) {
         return binding(set).files().getOrDefault(key, "");
     }
 
@@ -186,7 +186,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
 
     /// Polls infrequently, because polling takes CPU time from the processes being measured.
     static void eventually(Callable<Boolean> condition) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptions()
                 .until(condition);

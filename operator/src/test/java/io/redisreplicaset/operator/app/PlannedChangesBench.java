@@ -93,8 +93,8 @@ final class PlannedChangesBench {
             measure("limit", Pool.PLAIN, changes::raiseLimit);
             measure("maxmemory", Pool.PLAIN, changes::changeMaxmemory);
             measure("switchover", Pool.PLAIN, changes::switchOver);
-            measure("drain", Pool.PLAIN_AND_CUT, changes::drainMastersHost);
-            measure("drain, testOnBorrow", Pool.TESTS_ON_BORROW, changes::drainMastersHost);
+            measure("drain", Pool.PLAIN_AND_CUT, changes::drainMastersKubernetesNode);
+            measure("drain, testOnBorrow", Pool.TESTS_ON_BORROW, changes::drainMastersKubernetesNode);
         }
         verdict.assertAll();
     }
@@ -105,7 +105,7 @@ final class PlannedChangesBench {
             return;
         }
         List<Long> gaps = new ArrayList<>();
-        List<Long> floors = new ArrayList<>();
+        List<Long> baselines = new ArrayList<>();
         try (PooledCounter counter = new PooledCounter(pool(kind), what)) {
             counter.takeLongestGap();
             for (int round = 0; round < ROUNDS; round++) {
@@ -113,8 +113,8 @@ final class PlannedChangesBench {
                 change.accept(round);
                 gaps.add(counter.takeLongestGap().toMillis());
                 rest(Duration.ofNanos(System.nanoTime() - beganNanos));
-                floors.add(counter.takeLongestGap().toMillis());
-                askAsANewcomer(what, counter);
+                baselines.add(counter.takeLongestGap().toMillis());
+                verifyWithNewClient(what, counter);
             }
             System.out.printf(
                     "figure  %-19s lost or doubled: %d of %d; errors: %d; longest gap, ms: %s; without a change: %s;"
@@ -124,7 +124,7 @@ final class PlannedChangesBench {
                     counter.acknowledged(),
                     counter.errors().size(),
                     spread(gaps),
-                    spread(floors),
+                    spread(baselines),
                     gaps);
             verdict.assertThat(median(gaps))
                     .as("median of the longest gaps of '%s', ms", what)
@@ -138,7 +138,7 @@ final class PlannedChangesBench {
 
     /// Checks that a new client can log in with the current connection Secret. Its handshake is excluded from the
     /// results.
-    private void askAsANewcomer(String key, PooledCounter counter) {
+    private void verifyWithNewClient(String key, PooledCounter counter) {
         long acknowledged = counter.count();
         try (Jedis newcomer = connect()) {
             assertThat(Long.parseLong(newcomer.get(key))).isGreaterThanOrEqualTo(acknowledged);

@@ -14,7 +14,7 @@ final class PluginWithoutClusterIT {
     void the_plugin_names_the_cluster_that_does_not_answer(@TempDir Path directory)
             throws IOException, InterruptedException {
         Config nowhere = Config.empty();
-        nowhere.setMasterUrl("https://127.0.0.1:" + FreePorts.inARow(1));
+        nowhere.setMasterUrl("https://127.0.0.1:" + FreePorts.findConsecutive(1));
 
         Kubectl.Result result = Kubectl.of(nowhere, "shop", directory).launch("-n", "bank", "status", "cache");
 

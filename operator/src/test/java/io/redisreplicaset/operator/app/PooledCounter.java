@@ -81,7 +81,7 @@ final class PooledCounter implements AutoCloseable {
     /// Waits for one more reply, then returns the longest gap between replies since the previous call.
     Duration takeLongestGap() {
         long before = count;
-        await().atMost(OperatedSet.PATIENCE).pollInterval(PACE).until(() -> count != before);
+        await().atMost(OperatedSet.TIMEOUT).pollInterval(PACE).until(() -> count != before);
         synchronized (this) {
             Duration gap = Duration.ofNanos(longestGapNanos);
             longestGapNanos = 0;

@@ -28,7 +28,7 @@ record RecordedSet(Recording recording) {
     private static final Set<String> NOT_ON_THE_VOLUME = Set.of("log", "internal", "password", "profile", "copy");
 
     /// @param disks the volumes of the data nodes, which must have stopped
-    void keep(KubernetesClient client, String namespace, Path disks) throws IOException {
+    void save(KubernetesClient client, String namespace, Path disks) throws IOException {
         List<HasMetadata> objects = new ArrayList<>();
         objects.addAll(client.resources(RedisReplicaSet.class)
                 .inNamespace(namespace)
@@ -44,14 +44,14 @@ record RecordedSet(Recording recording) {
                     .remove(List.of("namespace", "resourceVersion", "managedFields", "creationTimestamp"));
         }
         YAML.writeValue(
-                Files.createDirectories(recording.folder()).resolve(OBJECTS).toFile(), trees);
-        copy(disks, recording.folder().resolve(VOLUMES));
+                Files.createDirectories(recording.directory()).resolve(OBJECTS).toFile(), trees);
+        copy(disks, recording.directory().resolve(VOLUMES));
     }
 
     /// Restores the set into a namespace exactly as recorded, without passing it through the current model classes.
     void restore(KubernetesClient client, String namespace, Path disks) throws IOException {
-        copy(recording.folder().resolve(VOLUMES), disks);
-        List<JsonNode> trees = YAML.readTree(recording.folder().resolve(OBJECTS).toFile())
+        copy(recording.directory().resolve(VOLUMES), disks);
+        List<JsonNode> trees = YAML.readTree(recording.directory().resolve(OBJECTS).toFile())
                 .valueStream()
                 .toList();
         ObjectNode set = (ObjectNode) trees.getFirst();

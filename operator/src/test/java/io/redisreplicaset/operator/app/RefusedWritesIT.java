@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -35,7 +35,7 @@ final class RefusedWritesIT {
 
     /// Deletes the admission rules, because other tests share the API server.
     @AfterEach
-    void liftRules() {
+    void deleteRules() {
         rules.forEach(rule -> client.resource(rule).delete());
         rules.clear();
     }
@@ -47,13 +47,13 @@ final class RefusedWritesIT {
             awaitRefusal(() -> touch(here.pods().getFirst()));
 
             here.set().patch("{podLabels: {team: shop}}");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
-                            () -> assertThat(here.told("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+                            () -> assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
             here.failOver();
 
-            liftRules();
-            await().atMost(PATIENCE)
+            deleteRules();
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(here.pods())
                             .allMatch(pod -> pod.getMetadata().getLabels().containsKey("team")));
         }
@@ -80,7 +80,7 @@ final class RefusedWritesIT {
             AtomicInteger round = new AtomicInteger();
 
             // Retry until the webhook takes effect.
-            try (Socket _ = await().atMost(PATIENCE)
+            try (Socket _ = await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(
                             () -> {
@@ -94,20 +94,20 @@ final class RefusedWritesIT {
     }
 
     @Test
-    void a_wrong_annotation_that_cannot_be_taken_away_stops_no_failover(@TempDir Path disks) throws IOException {
+    void an_invalid_annotation_that_cannot_be_removed_stops_no_failover(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("kept-annotations", disks)) {
             deny(here, "redisreplicasets", "has(object.metadata.annotations)");
             awaitRefusal(() -> here.set().patch("{}"));
 
             here.set().annotate("switchover-to", "nobody");
-            await().atMost(PATIENCE).until(() -> here.set().reasons().contains("SwitchoverFailed"));
+            await().atMost(TIMEOUT).until(() -> here.set().reasons().contains("SwitchoverFailed"));
 
             here.failOver();
         }
     }
 
     @Test
-    void an_account_that_cannot_be_made_again_stops_no_failover(@TempDir Path disks) throws IOException {
+    void a_service_account_that_cannot_be_recreated_stops_no_failover(@TempDir Path disks) throws IOException {
         try (OperatedNamespace here = running("no-accounts", disks)) {
             var accounts = client.serviceAccounts().inNamespace("no-accounts");
             HasMetadata account = accounts.list().getItems().getFirst();
@@ -115,9 +115,9 @@ final class RefusedWritesIT {
             awaitRefusal(() -> touch(account));
 
             accounts.delete();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
-                            () -> assertThat(here.told("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+                            () -> assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
 
             here.failOver();
         }
@@ -163,7 +163,7 @@ final class RefusedWritesIT {
 
     /// Retries the write until it is denied, because an admission policy takes effect with a delay.
     private static void awaitRefusal(Runnable write) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(write::run).hasMessageContaining(REFUSAL));
     }
 

@@ -92,7 +92,7 @@ final class RrsMainTest {
     }
 
     @Test
-    void tells_its_version() {
+    void prints_its_version() {
         assertThat(line.execute("version")).isZero();
 
         assertThat(out.toString()).startsWith("rrs ").contains("Java 25");

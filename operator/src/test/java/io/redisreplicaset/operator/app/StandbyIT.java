@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -74,7 +74,7 @@ final class StandbyIT {
     @Test
     void a_leader_that_loses_the_lease_stands_by_and_takes_it_back_when_it_is_released() throws IOException {
         try (OperatedNamespace here = OperatedNamespace.open(client, "handover", disks);
-                ApiPath path = new ApiPath(client.getConfiguration())) {
+                ApiServerProxy path = new ApiServerProxy(client.getConfiguration())) {
             here.operator().close();
             try (OperatorProcess first = start(here, "first", path.client())) {
                 here.set().create("{replicas: 3}");
@@ -83,16 +83,16 @@ final class StandbyIT {
                     awaitWatching(second);
                     path.cut();
                     here.failOver();
-                    path.mend();
+                    path.heal();
 
-                    await().atMost(PATIENCE)
+                    await().atMost(TIMEOUT)
                             .untilAsserted(() -> assertThat(metrics(first))
                                     .contains("rrs_operator_leader 0.0")
                                     .doesNotContain("set=\"cache\""));
                 }
                 here.set().patch("{podLabels: {written: by-the-first}}");
 
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(here.pods())
                                 .allMatch(pod -> pod.getMetadata().getLabels().containsKey("written")));
                 assertThat(holder(here)).isEqualTo("first");
@@ -147,7 +147,7 @@ final class StandbyIT {
 
     /// Waits until the operator has had several probe replies from each data node.
     private static void awaitWatching(OperatorProcess operator) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> metrics(operator)
                         .lines()

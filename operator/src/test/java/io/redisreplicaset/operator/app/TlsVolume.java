@@ -26,11 +26,11 @@ final class TlsVolume {
     }
 
     /// Replaces the mount path in a container argument with the local directory.
-    String outside(String argument) {
+    String withLocalPath(String argument) {
         return argument.replace(MOUNT, directory.toString());
     }
 
-    void follow(Pod pod) throws IOException {
+    void refresh(Pod pod) throws IOException {
         Optional<Volume> volume = pod.getSpec().getVolumes().stream()
                 .filter(each -> each.getName().equals("tls"))
                 .findFirst();

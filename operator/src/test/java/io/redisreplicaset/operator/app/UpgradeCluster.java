@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.LoneApiServer;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -32,7 +32,7 @@ final class UpgradeCluster implements AutoCloseable {
     static final String NAMESPACE = "upgrade";
 
     /// Up to nine JVMs without an AOT cache start at once.
-    static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration UPGRADE_TIMEOUT = Duration.ofMinutes(3);
 
     /// Spec fields. The long detection timeout keeps a stall of the machine from causing a failover.
     static final String THREE_NODES = "replicas: 3, failover: {detectionTimeoutMillis: 10000}";
@@ -70,7 +70,7 @@ final class UpgradeCluster implements AutoCloseable {
         if (kubelet == null) {
             kubelet = new FakeKubelet(client, NAMESPACE, release.node(), directory.resolve("volumes"), KUBELET_PERIOD);
         }
-        kubelet.startsFromNowOn(release.node());
+        kubelet.useProgram(release.node());
         ProcessBuilder command = new ProcessBuilder(
                         release.operator().toString(),
                         "operator",
@@ -95,7 +95,7 @@ final class UpgradeCluster implements AutoCloseable {
                 }
                 client.resource(crd).forceConflicts().serverSideApply();
                 String plural = crd.getMetadata().getName().replaceFirst("\\..*", "");
-                await().atMost(PATIENCE)
+                await().atMost(UPGRADE_TIMEOUT)
                         .ignoreExceptions()
                         .until(() -> client.raw("/apis/redisreplicaset.io/v1alpha1/" + plural) != null);
             }
@@ -141,7 +141,7 @@ final class UpgradeCluster implements AutoCloseable {
     }
 
     static void awaitRunning(OperatedSet set) {
-        set.awaitRunning(PATIENCE);
+        set.awaitRunning(UPGRADE_TIMEOUT);
     }
 
     static List<Pod> pods(OperatedSet set) {
@@ -172,9 +172,9 @@ final class UpgradeCluster implements AutoCloseable {
     }
 
     static String call(OperatedSet set, Pod pod, String... command) throws IOException {
-        try (NodeConnection node = NodeConnection.open(pod.getStatus().getPodIP(), 6379, List.of(), PATIENCE)) {
-            assertThat(NodeTalk.ask(node, "AUTH", password(set))).isEqualTo("OK");
-            return NodeTalk.ask(node, command);
+        try (NodeConnection node = NodeConnection.open(pod.getStatus().getPodIP(), 6379, List.of(), UPGRADE_TIMEOUT)) {
+            assertThat(TestNodeClient.ask(node, "AUTH", password(set))).isEqualTo("OK");
+            return TestNodeClient.ask(node, command);
         }
     }
 
@@ -191,7 +191,7 @@ final class UpgradeCluster implements AutoCloseable {
     /// Waits until every node of the set has this `DEBUG DIGEST`.
     static void awaitDigest(OperatedSet set, String digest) {
         assertThat(digest).matches("[0-9a-f]{40}").isNotEqualTo("0".repeat(40));
-        await().atMost(PATIENCE)
+        await().atMost(UPGRADE_TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(pods(set))
                         .isNotEmpty()

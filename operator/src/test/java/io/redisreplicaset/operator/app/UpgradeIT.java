@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.UpgradeCluster.PATIENCE;
+import static io.redisreplicaset.operator.app.UpgradeCluster.UPGRADE_TIMEOUT;
 import static io.redisreplicaset.operator.app.UpgradeCluster.THREE_NODES;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitDigest;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitRunning;
@@ -121,27 +121,27 @@ final class UpgradeIT {
     @Test
     void a_long_script_on_a_released_data_node_is_recognised_by_its_busy_replies() throws Exception {
         try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "released-script", directory)) {
-            here.kubelet().startsFromNowOn(Release.ofCommit(RELEASED_COMMIT).node());
+            here.kubelet().useProgram(Release.ofCommit(RELEASED_COMMIT).node());
             OperatedSet set = here.set();
             set.create("{replicas: 2, config: {busy-reply-threshold: '100'}}");
             set.awaitRunning();
             String replica = set.master().equals("cache-0") ? "cache-1" : "cache-0";
 
-            here.begin(replica, "EVAL_RO", "while true do end", "0");
+            here.callInBackground(replica, "EVAL_RO", "while true do end", "0");
 
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(UPGRADE_TIMEOUT).untilAsserted(() -> {
                 assertThat(set.status().phaseReason()).contains(replica + " is busy with a script");
                 assertThat(set.roles()).containsEntry(replica, "joining");
             });
-            assertThat(here.ask(replica, "SCRIPT", "KILL")).isEqualTo("OK");
+            assertThat(here.call(replica, "SCRIPT", "KILL")).isEqualTo("OK");
             set.awaitRunning();
         }
     }
 
     @TestFactory
     Stream<DynamicTest> a_recorded_set_starts_in_its_pods_with_its_data() throws IOException {
-        if (Recording.inTheMaking().isPresent()) {
-            recordSet(Recording.inTheMaking().get());
+        if (Recording.inProgress().isPresent()) {
+            recordSet(Recording.inProgress().get());
         }
         return Recording.each(release -> {
             OperatedSet set = inNewNamespace();
@@ -153,7 +153,7 @@ final class UpgradeIT {
 
             try (FakeKubelet _ = new FakeKubelet(set.client(), set.namespace(), RealNode.PROGRAM, volumes);
                     OperatorProcess _ = operator(set)) {
-                await().atMost(PATIENCE).until(() -> set.status().epoch() > before.epoch());
+                await().atMost(UPGRADE_TIMEOUT).until(() -> set.status().epoch() > before.epoch());
                 awaitReconcile(set);
 
                 assertThat(pods(set)).map(pod -> pod.getMetadata().getUid()).isEqualTo(uids);
@@ -173,12 +173,12 @@ final class UpgradeIT {
             set.create(DURABLE_SPEC);
             writeData(set);
         }
-        new RecordedSet(recording).keep(set.client(), set.namespace(), directory);
+        new RecordedSet(recording).save(set.client(), set.namespace(), directory);
     }
 
     private static void writeData(OperatedSet set) {
         awaitRunning(set);
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await().atMost(UPGRADE_TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             assertThat(call(set, "SET", "saved", "in a snapshot")).isEqualTo("OK");
             assertThat(call(set, "SAVE")).isEqualTo("OK");
             assertThat(call(set, "HSET", "logged", "where", "in the log")).isIn("0", "1");
@@ -198,7 +198,7 @@ final class UpgradeIT {
         String label = UUID.randomUUID().toString();
         set.patch("{podLabels: {seen: '" + label + "'}}");
         Long generation = set.set().require().getMetadata().getGeneration();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(UPGRADE_TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().observedGeneration()).isEqualTo(generation);
             assertThat(pods(set))
                     .allSatisfy(pod -> assertThat(pod.getMetadata().getLabels()).containsEntry("seen", label));
@@ -207,7 +207,7 @@ final class UpgradeIT {
     }
 
     private static void awaitCurrentImage(OperatedSet set) {
-        await().atMost(PATIENCE.multipliedBy(2))
+        await().atMost(UPGRADE_TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(pods(set))
                         .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
                         .hasSize(3)

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static io.redisreplicaset.operator.app.OperatedSet.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -61,10 +61,10 @@ final class VolumeSnapshotIT {
         GenericKubernetesResource snapshot;
         try (OperatedNamespace here = OperatedNamespace.open(client, "snapshot-taken", before)) {
             snapshot = take(here);
-            String claim = snapshot.get("spec", "source", "persistentVolumeClaimName");
-            assertThat(claim).isNotEqualTo("data-" + here.set().master());
+            String pvc = snapshot.get("spec", "source", "persistentVolumeClaimName");
+            assertThat(pvc).isNotEqualTo("data-" + here.set().master());
             assertThat(snapshot.<String>get("spec", "volumeSnapshotClassName")).isEqualTo("fast");
-            copy(before.resolve(claim.substring("data-".length())), after.resolve("cache-0"));
+            copy(before.resolve(pvc.substring("data-".length())), after.resolve("cache-0"));
         }
         try (OperatedNamespace here = OperatedNamespace.open(client, "snapshot-restored", after)) {
             snapshot.getMetadata().setNamespace("snapshot-restored");
@@ -77,18 +77,18 @@ final class VolumeSnapshotIT {
                             .inNamespace("snapshot-restored")
                             .list()
                             .getItems())
-                    .extracting(claim -> claim.getSpec().getDataSource())
+                    .extracting(pvc -> pvc.getSpec().getDataSource())
                     .containsExactly(
                             new TypedLocalObjectReference("snapshot.storage.k8s.io", "VolumeSnapshot", "monday"),
                             null,
                             null);
-            await().atMost(PATIENCE).until(() -> !annotations(here).containsKey("redisreplicaset.io/restoring"));
+            await().atMost(TIMEOUT).until(() -> !annotations(here).containsKey("redisreplicaset.io/restoring"));
             assertThat(here.set().status().lastDataLoss()).isNull();
-            assertThat(here.ask("cache-0", "APPEND", "key", "!")).isEqualTo("6");
+            assertThat(here.call("cache-0", "APPEND", "key", "!")).isEqualTo("6");
             for (String node : List.of("cache-1", "cache-2")) {
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(
-                                () -> assertThat(here.ask(node, "GET", "key")).isEqualTo("saved!"));
+                                () -> assertThat(here.call(node, "GET", "key")).isEqualTo("saved!"));
             }
         }
     }
@@ -96,28 +96,28 @@ final class VolumeSnapshotIT {
     private GenericKubernetesResource take(OperatedNamespace here) throws IOException {
         here.set().create(SPEC.formatted(DURABILITY, "volumeSnapshotClassName: fast"));
         here.set().awaitRunning();
-        assertThat(here.ask(here.set().master(), "SET", "key", "saved")).isEqualTo("OK");
+        assertThat(here.call(here.set().master(), "SET", "key", "saved")).isEqualTo("OK");
         for (String node : here.set().roles().keySet()) {
-            await().atMost(PATIENCE).until(() -> here.ask(node, "GET", "key").equals("saved"));
+            await().atMost(TIMEOUT).until(() -> here.call(node, "GET", "key").equals("saved"));
         }
-        askFor(here, "sunday", "VolumeSnapshotFailed", "the cluster has no snapshot.storage.k8s.io/v1");
+        requestSnapshot(here, "sunday", "VolumeSnapshotFailed", "the cluster has no snapshot.storage.k8s.io/v1");
 
         client.resource(KIND).create();
         String path = "/apis/snapshot.storage.k8s.io/v1/namespaces/snapshot-taken/volumesnapshots";
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> client.raw(path) != null);
-        askFor(here, "monday", "VolumeSnapshotCreated", "VolumeSnapshot monday of cache-");
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.raw(path) != null);
+        requestSnapshot(here, "monday", "VolumeSnapshotCreated", "VolumeSnapshot monday of cache-");
         return client.getKubernetesSerialization()
                 .unmarshal(client.raw(path + "/monday"), GenericKubernetesResource.class);
     }
 
-    private void askFor(OperatedNamespace here, String name, String reason, String words) {
+    private void requestSnapshot(OperatedNamespace here, String name, String reason, String words) {
         String annotation = "redisreplicaset.io/volume-snapshot";
         resource(here)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(annotation, name));
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            assertThat(here.told(reason)).anyMatch(message -> message.contains(words));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(here.eventMessages(reason)).anyMatch(message -> message.contains(words));
             assertThat(annotations(here)).doesNotContainKey(annotation);
         });
     }

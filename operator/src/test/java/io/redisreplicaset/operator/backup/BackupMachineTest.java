@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.backup;
 
-import static io.redisreplicaset.operator.backup.BackupSketch.POLICY;
-import static io.redisreplicaset.operator.backup.BackupSketch.day;
-import static io.redisreplicaset.operator.backup.BackupSketch.set;
+import static io.redisreplicaset.operator.backup.BackupFixtures.POLICY;
+import static io.redisreplicaset.operator.backup.BackupFixtures.day;
+import static io.redisreplicaset.operator.backup.BackupFixtures.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -26,7 +26,7 @@ final class BackupMachineTest {
     private static final JobOutcome NO_JOB = new JobOutcome.Absent();
     private static final JobOutcome CUT = new JobOutcome.Failed("cut");
 
-    private final RedisReplicaSetBackup backup = BackupSketch.backup(1, BackupPhase.RUNNING);
+    private final RedisReplicaSetBackup backup = BackupFixtures.backup(1, BackupPhase.RUNNING);
     private Optional<RedisReplicaSet> set = Optional.of(set(POLICY, 2));
     private Instant now = day(1);
 
@@ -44,7 +44,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void the_master_is_asked_only_where_no_replica_is_in_sync() {
+    void the_master_is_backed_up_only_if_no_replica_is_synced() {
         backup.setStatus(BackupStatus.NEW);
         set = Optional.of(set(POLICY, 1));
         assertThat(after(NO_JOB).node()).isEqualTo("cache-1");
@@ -55,7 +55,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void an_attempt_is_written_before_its_job_is_made_and_completes_by_the_receipt() {
+    void an_attempt_is_recorded_before_its_job_is_created_and_completes_with_the_job_result() {
         backup.setStatus(BackupStatus.NEW);
         assertThat(step(NO_JOB)).isInstanceOf(BackupStep.Write.class);
         assertThat(step(NO_JOB)).isInstanceOf(BackupStep.StartSaving.class);
@@ -138,7 +138,7 @@ final class BackupMachineTest {
     @Test
     void a_good_backup_is_forgotten_only_when_its_files_are_gone() {
         backup.setStatus(
-                BackupSketch.backup(1, BackupPhase.COMPLETED).getStatus().in(BackupPhase.EXPIRING, "old", now));
+                BackupFixtures.backup(1, BackupPhase.COMPLETED).getStatus().in(BackupPhase.EXPIRING, "old", now));
 
         assertThat(step(NO_JOB)).isInstanceOf(BackupStep.StartRemoving.class);
         assertThat(after(CUT).message()).isEqualTo("The backup's files could not be removed: cut");
@@ -164,7 +164,7 @@ final class BackupMachineTest {
     }
 
     @Test
-    void a_set_is_not_backed_up_before_it_has_a_copy_of_its_source() {
+    void a_set_is_not_backed_up_before_its_full_sync_from_the_source() {
         RedisReplicaSet own = set.orElseThrow();
         backup.setStatus(BackupStatus.NEW);
 

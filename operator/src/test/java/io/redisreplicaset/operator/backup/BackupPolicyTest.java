@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.backup;
 import static io.redisreplicaset.operator.api.BackupPhase.COMPLETED;
 import static io.redisreplicaset.operator.api.BackupPhase.FAILED;
 import static io.redisreplicaset.operator.api.BackupPhase.RUNNING;
-import static io.redisreplicaset.operator.backup.BackupSketch.backup;
-import static io.redisreplicaset.operator.backup.BackupSketch.day;
+import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
+import static io.redisreplicaset.operator.backup.BackupFixtures.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the backup schedule, retention and the health condition.
 final class BackupPolicyTest {
-    private final RedisReplicaSet set = BackupSketch.set(BackupSketch.POLICY, 2);
+    private final RedisReplicaSet set = BackupFixtures.set(BackupFixtures.POLICY, 2);
     private final Schedule nightly = Schedule.of("0 3 * * *").orElseThrow();
 
     private Optional<String> due(Instant now, RedisReplicaSetBackup... backups) {
@@ -40,7 +40,7 @@ final class BackupPolicyTest {
 
     @Test
     void the_first_backup_is_due_at_once_and_of_missed_ones_only_the_last() {
-        assertThat(due(BackupSketch.CREATED)).contains("cache-202605011200");
+        assertThat(due(BackupFixtures.CREATED)).contains("cache-202605011200");
         assertThat(due(day(1).minusMillis(1))).contains("cache-202605011200");
         assertThat(due(day(1))).contains("cache-202605020300");
         assertThat(due(day(9).plusSeconds(500))).contains("cache-202605100300");
@@ -48,7 +48,7 @@ final class BackupPolicyTest {
 
     @Test
     void a_scheduled_backup_inherits_the_metadata_of_its_set() {
-        RedisReplicaSet labelled = BackupSketch.set("""
+        RedisReplicaSet labelled = BackupFixtures.set("""
                 backup: {schedule: '0 3 * * *', store: {claimName: backups}}
                 inheritedMetadata: {labels: {team: shop}, annotations: {cost: center}}
                 """, 2);
@@ -56,7 +56,7 @@ final class BackupPolicyTest {
         RedisReplicaSetBackup backup = nightly.due(labelled, List.of(), day(1)).orElseThrow();
 
         assertThat(backup.getMetadata().getLabels())
-                .isEqualTo(Map.of("team", "shop", Schedule.LABEL, BackupSketch.UID));
+                .isEqualTo(Map.of("team", "shop", Schedule.LABEL, BackupFixtures.UID));
         assertThat(backup.getMetadata().getAnnotations()).containsEntry("cost", "center");
     }
 

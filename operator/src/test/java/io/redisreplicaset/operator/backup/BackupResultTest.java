@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.backup;
 
-import static io.redisreplicaset.operator.backup.BackupSketch.POLICY;
-import static io.redisreplicaset.operator.backup.BackupSketch.backup;
-import static io.redisreplicaset.operator.backup.BackupSketch.day;
-import static io.redisreplicaset.operator.backup.BackupSketch.set;
+import static io.redisreplicaset.operator.backup.BackupFixtures.POLICY;
+import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
+import static io.redisreplicaset.operator.backup.BackupFixtures.day;
+import static io.redisreplicaset.operator.backup.BackupFixtures.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.BackupPhase;

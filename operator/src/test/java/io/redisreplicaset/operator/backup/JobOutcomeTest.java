@@ -84,7 +84,7 @@ final class JobOutcomeTest {
     void a_started_job_without_a_pod_points_to_its_events() {
         Job started = JOB.edit()
                 .withNewStatus()
-                .withStartTime(BackupSketch.CREATED.toString())
+                .withStartTime(BackupFixtures.CREATED.toString())
                 .endStatus()
                 .build();
 

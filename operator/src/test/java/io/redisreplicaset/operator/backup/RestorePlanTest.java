@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RestorePlanTest {
-    private final RedisReplicaSet set = BackupSketch.set("{bootstrap: {fromBackup: {name: day-1}}}", 0);
-    private final RedisReplicaSetBackup good = BackupSketch.backup(1, BackupPhase.COMPLETED);
+    private final RedisReplicaSet set = BackupFixtures.set("{bootstrap: {fromBackup: {name: day-1}}}", 0);
+    private final RedisReplicaSetBackup good = BackupFixtures.backup(1, BackupPhase.COMPLETED);
 
     private RestorePlan plan(Optional<RedisReplicaSetBackup> backup) {
         return RestorePlan.of(set, set.getStatus(), _ -> backup);
@@ -23,8 +23,8 @@ final class RestorePlanTest {
     void a_completed_backup_is_restored_by_its_checksum_and_any_other_is_waited_for() {
         assertThat(plan(Optional.of(good)))
                 .isEqualTo(new RestorePlan.From(
-                        new RestoreContainer.Source(BackupSketch.STORE, "a.rdb", Optional.of("a".repeat(64)))));
-        assertThat(plan(Optional.of(BackupSketch.backup(1, BackupPhase.FAILED))))
+                        new RestoreContainer.Source(BackupFixtures.STORE, "a.rdb", Optional.of("a".repeat(64)))));
+        assertThat(plan(Optional.of(BackupFixtures.backup(1, BackupPhase.FAILED))))
                 .isInstanceOf(RestorePlan.Waiting.class);
         assertThat(plan(Optional.empty())).isInstanceOf(RestorePlan.Waiting.class);
         assertThat(RestorePlan.needs(set, good)).isTrue();
@@ -44,7 +44,7 @@ final class RestorePlanTest {
         assertThat(plan(Optional.of(good))).as("without volumes").isInstanceOf(RestorePlan.From.class);
 
         set.setSpec(
-                BackupSketch.set("{bootstrap: {fromBackup: {name: day-1}}, persistence: {enabled: true, size: 1Gi}}", 0)
+                BackupFixtures.set("{bootstrap: {fromBackup: {name: day-1}}, persistence: {enabled: true, size: 1Gi}}", 0)
                         .getSpec());
 
         assertThat(plan(Optional.of(good))).isEqualTo(new RestorePlan.Nothing());

@@ -16,12 +16,12 @@ record BoundApplication(KubernetesCluster cluster, String set) {
                 .require());
     }
 
-    String told(String key) {
+    String value(String key) {
         return binding().getOrDefault(key, "");
     }
 
     PacedWriter writer() {
-        HostAndPort door = cluster.set(set).masterDoor();
-        return new PacedWriter(() -> door, () -> new Binding(binding()).login(), PacedWriter.REPLY_MILLIS);
+        HostAndPort address = cluster.set(set).masterAddress();
+        return new PacedWriter(() -> address, () -> new Binding(binding()).login(), PacedWriter.REPLY_MILLIS);
     }
 }

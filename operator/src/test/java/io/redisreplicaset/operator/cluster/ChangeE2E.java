@@ -25,7 +25,7 @@ final class ChangeE2E {
     }
 
     @BeforeEach
-    void isWhole() {
+    void awaitHealthy() {
         set.awaitRunning(3);
     }
 
@@ -63,11 +63,11 @@ final class ChangeE2E {
         List<String> pods = set.podUids();
 
         set.patch("{\"topology\": {\"type\": \"Chain\"}}");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(set.upstreams()).isEqualTo(Map.of("ledger-1", "ledger-0", "ledger-2", "ledger-1")));
         set.patch("{\"topology\": {\"type\": \"Star\"}}");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(set.upstreams()).isEqualTo(Map.of("ledger-1", "ledger-0", "ledger-2", "ledger-0")));
 
@@ -76,14 +76,14 @@ final class ChangeE2E {
 
     @Test
     void another_master_by_annotation() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).switchOver().withoutALostConnection();
+        new DisruptionRounds(CLUSTER, set).switchOver().withoutALostConnection();
 
         set.awaitReasons("SwitchoverStarted", "SwitchoverCompleted");
     }
 
     @Test
     void a_client_that_asked_the_sentinel_port_keeps_its_connection() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set, set::sentinelWriter).switchOver().withoutALostConnection();
+        new DisruptionRounds(CLUSTER, set, set::sentinelWriter).switchOver().withoutALostConnection();
     }
 
     @Test
@@ -100,7 +100,7 @@ final class ChangeE2E {
     void configured_anew_by_a_rolling_update() throws IOException, InterruptedException {
         List<String> pods = set.podUids();
 
-        new Rounds(CLUSTER, set).rollingUpdate();
+        new DisruptionRounds(CLUSTER, set).rollingUpdate();
 
         assertThat(set.podUids()).hasSize(3).doesNotContainAnyElementsOf(pods);
         set.awaitReasons("RollingUpdateStarted", "RollingUpdateCompleted");
@@ -112,7 +112,7 @@ final class ChangeE2E {
         String before = CLUSTER.kubectl("get", "rrs", "ledger", "--output", "jsonpath={.spec.config}");
         set.patch("{\"config\": {\"transport\": \"pigeon\"}}");
 
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.events())
                         .anySatisfy(event -> assertThat(event.getMessage()).contains("code 1", "transport")));
         assertThat(set.pods().stream().filter(pod -> Readiness.getInstance().isReady(pod)))
@@ -128,7 +128,7 @@ final class ChangeE2E {
 
         set.patch("{\"podLabels\": {\"team\": \"books\"}}");
 
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.pods())
                         .hasSize(3)
                         .allSatisfy(

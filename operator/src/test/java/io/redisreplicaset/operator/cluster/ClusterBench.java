@@ -33,37 +33,37 @@ final class ClusterBench {
 
     @Test
     void a_killed_process() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).kill().report("kill -9", MAX_FAILOVER);
+        new DisruptionRounds(CLUSTER, set).kill().report("kill -9", MAX_FAILOVER);
     }
 
     @Test
     void a_killed_process_under_a_sentinel_client() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set, set::sentinelWriter).kill().report("kill -9, by Sentinel", MAX_FAILOVER);
+        new DisruptionRounds(CLUSTER, set, set::sentinelWriter).kill().report("kill -9, by Sentinel", MAX_FAILOVER);
     }
 
     @Test
     void a_deleted_pod() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).deletePod().report("pod deleted", MAX_FAILOVER);
+        new DisruptionRounds(CLUSTER, set).deletePod().report("pod deleted", MAX_FAILOVER);
     }
 
     @Test
     void a_pod_deleted_by_force() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).deletePodByForce().report("pod deleted by force", MAX_FAILOVER);
+        new DisruptionRounds(CLUSTER, set).deletePodByForce().report("pod deleted by force", MAX_FAILOVER);
     }
 
     @Test
     void a_frozen_process() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).freeze().report("frozen master", DETECTION.plus(MAX_FAILOVER));
+        new DisruptionRounds(CLUSTER, set).freeze().report("frozen master", DETECTION.plus(MAX_FAILOVER));
     }
 
     @Test
     void a_switchover() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).switchOver().withoutALostConnection().report("planned switchover", MAX_SWITCHOVER);
+        new DisruptionRounds(CLUSTER, set).switchOver().withoutALostConnection().report("planned switchover", MAX_SWITCHOVER);
     }
 
     @Test
     void a_rolling_update() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).rollingUpdate().report("rolling update", MAX_SWITCHOVER);
+        new DisruptionRounds(CLUSTER, set).rollingUpdate().report("rolling update", MAX_SWITCHOVER);
     }
 
     @Test

@@ -43,7 +43,7 @@ record DevelopmentCluster(Path kubeconfig, boolean isOurs) implements TestCluste
     }
 
     @Override
-    public void giveBack() throws IOException, InterruptedException {
+    public void release() throws IOException, InterruptedException {
         if (isOurs) {
             Script.run("config/cluster/down").orThrow();
         }

@@ -26,32 +26,32 @@ final class FailoverE2E {
     }
 
     @BeforeEach
-    void isWhole() {
+    void awaitHealthy() {
         set.awaitRunning(3);
     }
 
     @Test
     void a_killed_process() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).kill();
+        new DisruptionRounds(CLUSTER, set).kill();
 
         set.awaitReasons("FailoverStarted", "FailoverCompleted");
     }
 
     @Test
     void a_deleted_pod() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).deletePod();
+        new DisruptionRounds(CLUSTER, set).deletePod();
 
         set.awaitReasons("SwitchoverCompleted");
     }
 
     @Test
     void a_pod_that_is_gone_at_once() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).deletePodByForce();
+        new DisruptionRounds(CLUSTER, set).deletePodByForce();
     }
 
     @Test
     void a_frozen_process() throws IOException, InterruptedException {
-        new Rounds(CLUSTER, set).freeze();
+        new DisruptionRounds(CLUSTER, set).freeze();
     }
 
     @Test
@@ -59,33 +59,33 @@ final class FailoverE2E {
         String master = set.master();
         try (PacedWriter writer = set.writer().warmedUp()) {
             CLUSTER.signal(CLUSTER.namespace(), master, "STOP");
-            await().atMost(UserSet.PATIENCE).until(() -> !master.equals(set.master()));
+            await().atMost(UserSet.TIMEOUT).until(() -> !master.equals(set.master()));
             CLUSTER.signal(CLUSTER.namespace(), master, "CONT");
 
             set.awaitRunning(3);
             assertThat(set.master()).isNotEqualTo(master);
-            await().atMost(UserSet.PATIENCE)
+            await().atMost(UserSet.TIMEOUT)
                     .untilAsserted(() -> assertThat(set.upstreams()).containsKey(master));
             assertThat(writer.lost()).isEmpty();
         }
     }
 
     @Test
-    void a_master_that_its_replicas_hear_stays_although_it_is_not_ready() throws IOException, InterruptedException {
+    void an_unready_master_that_its_replicas_reach_stays_master() throws IOException, InterruptedException {
         String master = set.master();
         long epoch = set.status().epoch();
 
         CLUSTER.kubectl("patch", "pod", master, "--subresource", "status", "--patch", """
                 {"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "Tested"}]}}""");
 
-        await().during(Duration.ofSeconds(3)).atMost(UserSet.PATIENCE).untilAsserted(() -> {
+        await().during(Duration.ofSeconds(3)).atMost(UserSet.TIMEOUT).untilAsserted(() -> {
             assertThat(set.master()).isEqualTo(master);
             assertThat(set.status().epoch()).isEqualTo(epoch);
         });
     }
 
     @Test
-    void a_master_that_dies_while_nobody_looks_is_replaced_by_the_next_operator()
+    void a_master_that_dies_while_no_operator_runs_is_replaced_by_the_next_operator()
             throws IOException, InterruptedException {
         String master = set.master();
         List<String> operators = CLUSTER.operator().awaitAllReady();
@@ -99,7 +99,7 @@ final class FailoverE2E {
             }
             int before = writer.acknowledgedCount();
 
-            await().atMost(UserSet.PATIENCE).until(() -> writer.acknowledgedCount() > before + 100);
+            await().atMost(UserSet.TIMEOUT).until(() -> writer.acknowledgedCount() > before + 100);
             set.awaitRunning(3);
             assertThat(writer.lost()).isEmpty();
         }

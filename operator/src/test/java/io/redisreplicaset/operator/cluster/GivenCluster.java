@@ -41,5 +41,5 @@ record GivenCluster(Path kubeconfig) implements TestCluster {
     }
 
     @Override
-    public void giveBack() {}
+    public void release() {}
 }

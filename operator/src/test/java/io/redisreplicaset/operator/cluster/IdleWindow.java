@@ -16,7 +16,7 @@ record IdleWindow(double writes, double reconciles, int maxReconciles, boolean i
     private static final String RECONCILES = "rrs_operator_reconcile_duration_seconds_count";
     private static final int MAX_RECONCILES_PER_SET = 4;
     private static final int MAX_WINDOWS = 3;
-    private static final Duration SETTLING = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /// Tries several windows, because one late reply from a data node causes a write. An operator that writes
     /// without cause does so in every window.
@@ -38,15 +38,15 @@ record IdleWindow(double writes, double reconciles, int maxReconciles, boolean i
 
     private static IdleWindow watch(InstalledOperator operator, UserSet set, Duration length, int maxReconciles)
             throws IOException, InterruptedException {
-        double writes = await().atMost(UserSet.PATIENCE)
-                .pollInterval(SETTLING)
-                .until(() -> operator.metric(WRITES), new SameTwice()::isMet);
+        double writes = await().atMost(UserSet.TIMEOUT)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> operator.metric(WRITES), new StableValue()::isMet);
         double reconciles = operator.metric(RECONCILES);
         var status = set.status();
 
         set.annotate("reconcile=" + System.nanoTime());
         await().pollDelay(length)
-                .atMost(length.plus(UserSet.PATIENCE))
+                .atMost(length.plus(UserSet.TIMEOUT))
                 .until(() -> operator.metric(RECONCILES) > reconciles);
 
         return new IdleWindow(

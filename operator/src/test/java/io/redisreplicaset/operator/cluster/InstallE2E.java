@@ -39,7 +39,7 @@ final class InstallE2E {
 
     @Test
     @Order(2)
-    void its_columns_say_what_there_is() throws IOException, InterruptedException {
+    void kubectl_get_shows_the_printer_columns() throws IOException, InterruptedException {
         List<String> rows =
                 CLUSTER.kubectl("get", "rrs", "--output", "wide").lines().toList();
 
@@ -64,7 +64,7 @@ final class InstallE2E {
 
     @Test
     @Order(3)
-    void describe_tells_what_happened_and_never_the_password() throws IOException, InterruptedException {
+    void describe_shows_events_and_never_the_password() throws IOException, InterruptedException {
         String described = CLUSTER.kubectl("describe", "rrs", "cache");
 
         assertThat(described)
@@ -78,13 +78,13 @@ final class InstallE2E {
 
     @Test
     @Order(4)
-    void its_services_lead_to_the_master_and_to_the_replicas() {
+    void its_services_route_to_the_master_and_to_the_replicas() {
         try (Jedis master = set.connect()) {
             assertThat(master.set("hello", "world")).isEqualTo("OK");
             assertThat(master.info("replication")).contains("role:master", "connected_slaves:2");
         }
-        await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
-            assertServicesLeadWhereTheyShould();
+        await().atMost(UserSet.TIMEOUT).untilAsserted(() -> {
+            assertServiceEndpoints();
             assertThat(set.endpoints("-nodes")).containsExactlyInAnyOrder("cache-0", "cache-1", "cache-2");
             assertThat(set.endpoints("-sentinel")).containsExactlyInAnyOrder("cache-0", "cache-1", "cache-2");
         });
@@ -92,7 +92,7 @@ final class InstallE2E {
 
     @Test
     @Order(5)
-    void what_somebody_changes_or_deletes_is_put_back() throws IOException, InterruptedException {
+    void changed_or_deleted_child_objects_are_restored() throws IOException, InterruptedException {
         String deleted = service("cache").getMetadata().getUid();
         CLUSTER.kubectl("delete", "service", "cache");
         CLUSTER.kubectl("delete", "endpointslice", "cache-master");
@@ -100,12 +100,12 @@ final class InstallE2E {
                 {"spec": {"selector": {"redisreplicaset.io/role": "master"}}}""");
 
         // Check the Services first, because the endpoints briefly keep their old values.
-        await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
+        await().atMost(UserSet.TIMEOUT).untilAsserted(() -> {
             assertThat(service("cache")).isNotNull();
             assertThat(service("cache").getMetadata().getUid()).isNotEqualTo(deleted);
             assertThat(service("cache-ro").getSpec().getSelector()).containsEntry("redisreplicaset.io/role", "replica");
         });
-        await().atMost(UserSet.PATIENCE).untilAsserted(this::assertServicesLeadWhereTheyShould);
+        await().atMost(UserSet.TIMEOUT).untilAsserted(this::assertServiceEndpoints);
     }
 
     @Test
@@ -133,13 +133,13 @@ final class InstallE2E {
     @Order(8)
     void a_paused_set_is_left_alone_until_it_is_resumed() throws IOException, InterruptedException {
         set.patch("{\"paused\": true}");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(CLUSTER.kubectl("get", "rrs", "cache")).contains("Paused"));
 
         CLUSTER.kubectl("delete", "pod", "cache-2", "--now");
         await().during(Duration.ofSeconds(3))
-                .atMost(UserSet.PATIENCE)
+                .atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.pods()).hasSize(2));
         set.patch("{\"paused\": false}");
 
@@ -152,7 +152,7 @@ final class InstallE2E {
     void of_a_deleted_set_nothing_is_left() throws IOException, InterruptedException {
         CLUSTER.kubectl("delete", "rrs", "cache");
 
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(leftovers()).isEmpty());
     }
 
@@ -164,7 +164,7 @@ final class InstallE2E {
                 .get();
     }
 
-    private void assertServicesLeadWhereTheyShould() {
+    private void assertServiceEndpoints() {
         String master = set.master();
         assertThat(set.endpoints("")).containsExactly(master);
         assertThat(set.endpoints("-ro"))

@@ -87,7 +87,7 @@ final class InstalledOperator {
     /// The pod that holds the lease. Waits while the lease names a pod that is gone.
     Pod pod() {
         return await("a leading operator")
-                .atMost(UserSet.PATIENCE)
+                .atMost(UserSet.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(this::leader, Optional::isPresent)
                 .orElseThrow();
@@ -108,7 +108,7 @@ final class InstalledOperator {
                 .getSpec()
                 .getReplicas();
         return await("ready operators")
-                .atMost(UserSet.PATIENCE)
+                .atMost(UserSet.TIMEOUT)
                 .until(
                         this::pods,
                         pods -> pods.size() == replicas

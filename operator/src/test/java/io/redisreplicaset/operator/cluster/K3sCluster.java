@@ -64,7 +64,7 @@ record K3sCluster(K3sContainer container, Path kubeconfig) implements TestCluste
     }
 
     @Override
-    public void giveBack() throws IOException {
+    public void release() throws IOException {
         container.stop();
         Files.deleteIfExists(kubeconfig);
     }

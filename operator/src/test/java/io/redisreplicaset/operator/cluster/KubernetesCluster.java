@@ -62,7 +62,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
             own.delete();
             // Wait, or the next test class would share the cluster with terminating pods.
             await("the end of namespace " + namespace())
-                    .atMost(UserSet.PATIENCE)
+                    .atMost(UserSet.TIMEOUT)
                     .until(() -> own.get() == null);
         }
         if (workers != null) {
@@ -189,7 +189,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
                 try {
                     found.operator().remove();
                     found.client().close();
-                    found.cluster().giveBack();
+                    found.cluster().release();
                 } catch (InterruptedException over) {
                     Thread.currentThread().interrupt();
                 }

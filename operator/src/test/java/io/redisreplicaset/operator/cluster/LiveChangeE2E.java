@@ -31,25 +31,25 @@ final class LiveChangeE2E {
         set.patch("{\"config\": {\"hz\": \"20\"}, \"resources\": {\"limits\": {\"memory\": \"480Mi\"}}}");
 
         awaitTheSettingByTheNewPassword();
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(container().getResources().getLimits())
                         .containsEntry("memory", new Quantity("480Mi")));
         assertThat(container().getRestartCount()).isZero();
         // ConfigApplied proves that the data node could write its profile copy despite a read-only root filesystem.
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .anyMatch(each ->
                                 each.type() == ConditionType.CONFIG_APPLIED && each.status() == ConditionStatus.TRUE));
 
         CLUSTER.signal(CLUSTER.namespace(), "tuned-0", "KILL");
 
-        await().atMost(UserSet.PATIENCE).until(() -> container().getRestartCount() > 0);
+        await().atMost(UserSet.TIMEOUT).until(() -> container().getRestartCount() > 0);
         awaitTheSettingByTheNewPassword();
         assertThat(set.podUids()).isEqualTo(pods);
     }
 
     private void awaitTheSettingByTheNewPassword() {
-        await().atMost(UserSet.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await().atMost(UserSet.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             try (Jedis master = set.connect()) {
                 assertThat(master.configGet("hz")).containsEntry("hz", "20");
             }

@@ -56,18 +56,18 @@ final class NodeLossBench {
 
     /// Keeps the Kubernetes node off until a surviving operator leads and reports the loss. The measured write gap
     /// also covers the node's return.
-    private static Rounds powerOff(Predicate<String> isVictim) throws IOException, InterruptedException {
+    private static DisruptionRounds powerOff(Predicate<String> isVictim) throws IOException, InterruptedException {
         Workers workers = CLUSTER.workers();
         workers.scale(3);
         UserSet set = CLUSTER.set("orders").apply("{" + QUORUM + "}");
         AtomicReference<String> victim = new AtomicReference<>("");
-        return new Rounds(CLUSTER, set)
+        return new DisruptionRounds(CLUSTER, set)
                 .preparedBy(_ -> {
                     CLUSTER.operator().awaitAllReady();
                     victim.set(set.awaitSpread().moveMasterTo(isVictim));
                 })
-                .strike(PacedWriter.IMPATIENT_MILLIS, _ -> workers.powerOff(victim.get()), _ -> {
-                    await().atMost(UserSet.PATIENCE)
+                .disrupt(PacedWriter.SHORT_REPLY_MILLIS, _ -> workers.powerOff(victim.get()), _ -> {
+                    await().atMost(UserSet.TIMEOUT)
                             .until(() -> !CLUSTER.operator().node().equals(victim.get())
                                     && set.status().readyReplicas() == 2);
                     workers.powerOn(victim.get());
@@ -83,12 +83,12 @@ final class NodeLossBench {
         Samples byService = new Samples();
         Samples bySentinel = new Samples();
         int acknowledged = 0;
-        for (int round = 0; round < Rounds.COUNT; round++) {
+        for (int round = 0; round < DisruptionRounds.COUNT; round++) {
             CLUSTER.operator().awaitAllReady();
             ProcessHandle master = process(set.awaitSpread().master());
-            try (PacedWriter service = set.writer(PacedWriter.IMPATIENT_MILLIS).warmedUp();
+            try (PacedWriter service = set.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
                     PacedWriter sentinel =
-                            set.sentinelWriter(PacedWriter.IMPATIENT_MILLIS).warmedUp()) {
+                            set.sentinelWriter(PacedWriter.SHORT_REPLY_MILLIS).warmedUp()) {
                 Script.run("config/cluster/api-server", "stop").orThrow();
                 master.destroyForcibly();
                 long backNanos = startApiServerAfter(OUTAGE);
@@ -128,7 +128,7 @@ final class NodeLossBench {
             FutureTask<Script.Result> start = new FutureTask<>(() -> Script.run("config/cluster/api-server", "start"));
             Thread.sleep(outage);
             Thread.ofVirtual().start(start);
-            await().atMost(UserSet.PATIENCE)
+            await().atMost(UserSet.TIMEOUT)
                     .pollInterval(POLL)
                     .ignoreExceptions()
                     .until(() -> "ok".equals(client.raw("/readyz")));
@@ -150,15 +150,15 @@ final class NodeLossBench {
         Samples withoutVolumes = new Samples();
         Samples withVolumes = new Samples();
         int acknowledged = 0;
-        for (int round = 0; round < Rounds.COUNT; round++) {
+        for (int round = 0; round < DisruptionRounds.COUNT; round++) {
             CLUSTER.operator().awaitAllReady();
             String victim =
                     cache.awaitSpread().moveMasterTo(ledger.awaitSpread().placement()::containsValue);
             ledger.moveMasterTo(victim::equals);
             try (PacedWriter toCache =
-                            cache.writer(PacedWriter.IMPATIENT_MILLIS).warmedUp();
+                            cache.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
                     PacedWriter toLedger =
-                            ledger.writer(PacedWriter.IMPATIENT_MILLIS).warmedUp()) {
+                            ledger.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp()) {
                 List<Duration> times = timeReplacement(List.of(cache, ledger), victim);
                 withoutVolumes.add(times.getFirst());
                 withVolumes.add(times.getLast());
@@ -182,7 +182,7 @@ final class NodeLossBench {
         long offNanos = System.nanoTime();
         CLUSTER.workers().powerOff(victim);
         await("three voters without " + victim)
-                .atMost(UserSet.PATIENCE.multipliedBy(2).plusSeconds(VOLUME_WAIT_SECONDS))
+                .atMost(UserSet.TIMEOUT.multipliedBy(2).plusSeconds(VOLUME_WAIT_SECONDS))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(250))
                 .until(() -> {

@@ -23,7 +23,7 @@ final class NodeLossE2E {
     private static final String SPARE = "node4";
     private static final Duration NEVER = Duration.ofHours(1);
     private static final Duration SHORT_GRACE = Duration.ofSeconds(12);
-    private static final String TIMEOUT = "--timeout=" + UserSet.PATIENCE.toSeconds() + "s";
+    private static final String TIMEOUT = "--timeout=" + UserSet.TIMEOUT.toSeconds() + "s";
     private static final String SPEC = "replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10,"
             + " nodeFailure: {replacePodAfterSeconds: 10, replaceVolumeAfterSeconds: 10}";
 
@@ -57,9 +57,9 @@ final class NodeLossE2E {
         String lostReplica = cache.podOn(victim);
         String lostPvc = pvcOf(ledger.pod(lostMaster));
 
-        try (PacedWriter toCache = cache.writer(PacedWriter.IMPATIENT_MILLIS).warmedUp();
+        try (PacedWriter toCache = cache.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
                 PacedWriter toLedger =
-                        ledger.writer(PacedWriter.IMPATIENT_MILLIS).warmedUp()) {
+                        ledger.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp()) {
             workers.powerOff(victim);
 
             awaitOutOfTheClientsPath(ledger, lostMaster);
@@ -123,7 +123,7 @@ final class NodeLossE2E {
     }
 
     private static void awaitOutOfTheClientsPath(UserSet set, String lost) {
-        await(lost + " leaves the clients' path").atMost(UserSet.PATIENCE).untilAsserted(() -> {
+        await(lost + " leaves the clients' path").atMost(UserSet.TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().master()).isNotNull().isNotEqualTo(lost);
             assertThat(set.status().readyReplicas()).isEqualTo(2);
             assertThat(set.pod(lost).getMetadata().getLabels()).doesNotContainKey("redisreplicaset.io/role");
@@ -135,7 +135,7 @@ final class NodeLossE2E {
 
     private static void awaitReplacedOnTheSpare(UserSet set, String lost, String victim)
             throws IOException, InterruptedException {
-        await(lost + " is replaced").atMost(UserSet.PATIENCE).until(() -> set.isSpreadWithout(victim));
+        await(lost + " is replaced").atMost(UserSet.TIMEOUT).until(() -> set.isSpreadWithout(victim));
         assertThat(set.placement()).containsEntry(lost, SPARE);
         CLUSTER.kubectl("wait", "--for=condition=FaultTolerant", TIMEOUT, "rrs/" + set.name());
     }

@@ -29,7 +29,7 @@ final class PacedWriter implements AutoCloseable {
     static final int REPLY_MILLIS = 6_000;
 
     /// A frozen master or a lost machine closes no connection, so only the client's timeout ends it.
-    static final int IMPATIENT_MILLIS = 200;
+    static final int SHORT_REPLY_MILLIS = 200;
 
     private static final Duration WARM_UP = Duration.ofSeconds(1);
     private static final int KEYS_PER_CHECK = 1_000;
@@ -37,7 +37,7 @@ final class PacedWriter implements AutoCloseable {
     /// Unique per writer, so that a key from an earlier writer cannot hide a lost write.
     private final String prefix = "written:" + UUID.randomUUID() + ":";
 
-    private final Supplier<HostAndPort> door;
+    private final Supplier<HostAndPort> address;
     private final Supplier<DefaultJedisClientConfig.Builder> login;
     private final int replyMillis;
     private final List<String> acknowledged = new ArrayList<>();
@@ -48,15 +48,15 @@ final class PacedWriter implements AutoCloseable {
     private long longestGapEndNanos;
     private int lostConnections;
 
-    /// @param door supplies the address for each connection; may throw the same exceptions as connecting
+    /// @param address supplies the address for each connection; may throw the same exceptions as connecting
     /// @param replyMillis the reply timeout, after which the connection is considered dead
-    PacedWriter(Supplier<HostAndPort> door, String password, int replyMillis) {
-        this(door, () -> DefaultJedisClientConfig.builder().password(password), replyMillis);
+    PacedWriter(Supplier<HostAndPort> address, String password, int replyMillis) {
+        this(address, () -> DefaultJedisClientConfig.builder().password(password), replyMillis);
     }
 
     /// @param login supplies the client configuration for each connection
-    PacedWriter(Supplier<HostAndPort> door, Supplier<DefaultJedisClientConfig.Builder> login, int replyMillis) {
-        this.door = door;
+    PacedWriter(Supplier<HostAndPort> address, Supplier<DefaultJedisClientConfig.Builder> login, int replyMillis) {
+        this.address = address;
         this.login = login;
         this.replyMillis = replyMillis;
         this.thread = Thread.ofPlatform().name("writer").start(this::write);
@@ -75,7 +75,7 @@ final class PacedWriter implements AutoCloseable {
                 } catch (JedisException failed) {
                     // The outcome of the write is unknown, so this key is not written again.
                     if (connection != null) {
-                        lostOne();
+                        countLostConnection();
                     }
                     close(connection);
                     connection = null;
@@ -101,7 +101,7 @@ final class PacedWriter implements AutoCloseable {
 
     private Jedis connect() {
         Jedis connection = new Jedis(
-                door.get(),
+                address.get(),
                 login.get()
                         .connectionTimeoutMillis(CONNECT_MILLIS)
                         .socketTimeoutMillis(replyMillis)
@@ -120,7 +120,7 @@ final class PacedWriter implements AutoCloseable {
         acknowledged.add(key);
     }
 
-    private synchronized void lostOne() {
+    private synchronized void countLostConnection() {
         lostConnections++;
     }
 
@@ -148,7 +148,7 @@ final class PacedWriter implements AutoCloseable {
     /// Waits until writes succeed, and discards the gaps measured so far.
     PacedWriter warmedUp() {
         try {
-            await().atMost(UserSet.PATIENCE).pollDelay(WARM_UP).until(() -> acknowledgedCount() > 0);
+            await().atMost(UserSet.TIMEOUT).pollDelay(WARM_UP).until(() -> acknowledgedCount() > 0);
         } catch (ConditionTimeoutException never) {
             close();
             throw never;
@@ -159,7 +159,7 @@ final class PacedWriter implements AutoCloseable {
 
     void awaitWrite() {
         int before = acknowledgedCount();
-        await("an acknowledged write").atMost(UserSet.PATIENCE).until(() -> acknowledgedCount() > before);
+        await("an acknowledged write").atMost(UserSet.TIMEOUT).until(() -> acknowledgedCount() > before);
     }
 
     /// Stops writing, and reads every acknowledged key from the current master.
@@ -169,7 +169,7 @@ final class PacedWriter implements AutoCloseable {
         close();
         // Retry, because the Service may briefly have no endpoint, and a short client timeout may expire.
         return await("a reply from the master")
-                .atMost(UserSet.PATIENCE)
+                .atMost(UserSet.TIMEOUT)
                 .ignoreException(JedisConnectionException.class)
                 .until(this::missingKeys, _ -> true);
     }

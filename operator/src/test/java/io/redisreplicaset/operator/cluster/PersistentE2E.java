@@ -30,7 +30,7 @@ final class PersistentE2E {
         String pod = set.podUid(master);
 
         CLUSTER.kubectl("delete", "pod", master, "--wait=false");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.podUids()).hasSize(3).doesNotContain(pod));
         set.awaitRunning(3);
 
@@ -50,7 +50,7 @@ final class PersistentE2E {
         List<String> before = set.podUids();
         // Do not let kubectl wait: it can hang on a pod that is recreated immediately.
         CLUSTER.kubectl("delete", "pod", "--selector", "redisreplicaset.io/set=vault", "--wait=false");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.podUids()).doesNotContainAnyElementsOf(before));
         set.awaitRunning(3);
 
@@ -68,7 +68,7 @@ final class PersistentE2E {
         }
 
         CLUSTER.kubectl("delete", "rrs", "ledger", "--wait");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.podUids()).isEmpty());
         set.apply(spec).awaitRunning(3);
 
@@ -89,7 +89,7 @@ final class PersistentE2E {
         }
 
         set.patch("{\"hibernated\":true}");
-        await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
+        await().atMost(UserSet.TIMEOUT).untilAsserted(() -> {
             assertThat(set.status().phase()).isEqualTo(Phase.HIBERNATED);
             assertThat(set.pods()).isEmpty();
         });
@@ -103,7 +103,7 @@ final class PersistentE2E {
     }
 
     @Test
-    void claims_stay_unless_the_spec_says_that_they_go() throws IOException, InterruptedException {
+    void pvcs_are_retained_unless_the_reclaim_policy_is_delete() throws IOException, InterruptedException {
         UserSet kept = CLUSTER.set("kept").apply("{replicas: 1, persistence: {enabled: true, size: 100Mi}}");
         UserSet gone = CLUSTER.set("gone")
                 .apply("{replicas: 1, persistence: {enabled: true, size: 100Mi, reclaimPolicy: Delete}}");
@@ -112,16 +112,16 @@ final class PersistentE2E {
 
         CLUSTER.kubectl("delete", "rrs", "kept", "gone");
 
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(
-                        () -> assertThat(claims()).contains("data-kept-0").doesNotContain("data-gone-0"));
+                        () -> assertThat(pvcNames()).contains("data-kept-0").doesNotContain("data-gone-0"));
     }
 
     private static Set<VoterStatus> voters(UserSet set) {
         return Set.copyOf(Objects.requireNonNull(set.status().voters()).members());
     }
 
-    private static List<String> claims() {
+    private static List<String> pvcNames() {
         return CLUSTER.client().persistentVolumeClaims().inNamespace(CLUSTER.namespace()).list().getItems().stream()
                 .map(PersistentVolumeClaim::getMetadata)
                 .map(metadata -> metadata.getName())

@@ -36,5 +36,5 @@ sealed interface TestCluster permits GivenCluster, K3sCluster, DevelopmentCluste
     }
 
     /// Releases the cluster after the last test.
-    void giveBack() throws IOException, InterruptedException;
+    void release() throws IOException, InterruptedException;
 }

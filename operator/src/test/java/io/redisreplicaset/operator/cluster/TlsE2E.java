@@ -33,10 +33,10 @@ final class TlsE2E {
             throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("sealed").apply("{" + QUORUM + ", tls: {}}").awaitRunning(3);
         BoundApplication application = new BoundApplication(CLUSTER, "sealed");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> application.told("uri").startsWith("rediss:"));
-        String authority = application.told("ca.crt");
+                .until(() -> application.value("uri").startsWith("rediss:"));
+        String authority = application.value("ca.crt");
         TlsStatus first = tls(set);
         List<String> pods = set.podUids();
 
@@ -48,8 +48,8 @@ final class TlsE2E {
 
             CLUSTER.kubectl("delete", "secret", "sealed-tls-ca");
             CLUSTER.kubectl("annotate", "rrs", "sealed", "look=now");
-            await().atMost(UserSet.PATIENCE)
-                    .until(() -> !application.told("ca.crt").contains(authority));
+            await().atMost(UserSet.TIMEOUT)
+                    .until(() -> !application.value("ca.crt").contains(authority));
             awaitReason(set, "CertificateInForce");
             writer.awaitWrite();
 
@@ -72,9 +72,9 @@ final class TlsE2E {
     void a_running_set_goes_to_tls_and_back_and_outlives_its_secret() throws IOException, InterruptedException {
         UserSet set = CLUSTER.set("moving").apply("{" + QUORUM + "}").awaitRunning(3);
         BoundApplication application = new BoundApplication(CLUSTER, "moving");
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .ignoreExceptions()
-                .until(() -> application.told("uri").startsWith("redis:"));
+                .until(() -> application.value("uri").startsWith("redis:"));
         List<String> pods = set.podUids();
 
         try (PacedWriter writer = application.writer()) {
@@ -83,12 +83,12 @@ final class TlsE2E {
             assertThat(set.awaitRunning(3).podUids()).isEqualTo(pods);
 
             Map<String, String> files = new TestCertificates(Instant.now())
-                    .issue(application.told("host"))
+                    .issue(application.value("host"))
                     .files();
             CLUSTER.client()
                     .resource(TlsSecret.holding(set.resource().get(), "mine", files))
                     .create();
-            await().atMost(UserSet.PATIENCE.multipliedBy(3))
+            await().atMost(UserSet.TIMEOUT.multipliedBy(3))
                     .ignoreExceptions()
                     .until(() -> tls(set).mode() == TlsMode.REQUIRED);
             assertRefusesPlain(set.awaitRunning(3));
@@ -100,7 +100,7 @@ final class TlsE2E {
             killTheMaster(set, writer);
 
             set.awaitRunning(3).patch("{\"tls\": null}");
-            await().atMost(UserSet.PATIENCE.multipliedBy(3))
+            await().atMost(UserSet.TIMEOUT.multipliedBy(3))
                     .until(() -> set.status().tls() == null);
             set.awaitRunning(3);
             report("TLS to plain", writer);
@@ -113,7 +113,7 @@ final class TlsE2E {
         String master = set.master();
         writer.takeLongestGap();
         CLUSTER.signal(CLUSTER.namespace(), master, "KILL");
-        await().atMost(UserSet.PATIENCE).until(() -> !master.equals(set.master()));
+        await().atMost(UserSet.TIMEOUT).until(() -> !master.equals(set.master()));
         report("kill -9 with TLS", writer);
     }
 
@@ -126,7 +126,7 @@ final class TlsE2E {
 
     private static void assertRefusesPlain(UserSet set) {
         assertThatThrownBy(() -> {
-                    try (Jedis plain = new Jedis(set.masterDoor())) {
+                    try (Jedis plain = new Jedis(set.masterAddress())) {
                         plain.auth(set.password());
                     }
                 })
@@ -134,7 +134,7 @@ final class TlsE2E {
     }
 
     private static void awaitReason(UserSet set, String reason) {
-        await().atMost(UserSet.PATIENCE)
+        await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .anyMatch(each -> each.type() == ConditionType.TLS_READY
                                 && each.reason().equals(reason)));

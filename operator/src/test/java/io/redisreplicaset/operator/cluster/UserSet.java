@@ -41,7 +41,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /// A set as its user sees it, through `kubectl` and the set's Services.
 public final class UserSet {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final int MAX_SWITCHOVER_TRIES = 3;
     private static final String SWITCHOVER = "redisreplicaset.io/switchover-to";
@@ -89,7 +89,7 @@ public final class UserSet {
     /// Returns when the operator has completed or aborted the switchover.
     void requestSwitchover(String target) throws IOException, InterruptedException {
         annotate(SWITCHOVER + "=" + target);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !resource().get().getMetadata().getAnnotations().containsKey(SWITCHOVER));
     }
 
@@ -98,7 +98,7 @@ public final class UserSet {
         for (int tries = 0; tries < MAX_SWITCHOVER_TRIES && !master().equals(target); tries++) {
             requestSwitchover(target);
         }
-        await().atMost(PATIENCE).until(() -> master().equals(target));
+        await().atMost(TIMEOUT).until(() -> master().equals(target));
         awaitRunning(status().replicas());
     }
 
@@ -114,7 +114,7 @@ public final class UserSet {
     }
 
     UserSet awaitRunning(int nodes) {
-        await(name + " runs with " + nodes + " nodes").atMost(PATIENCE).untilAsserted(() -> assertRunning(nodes));
+        await(name + " runs with " + nodes + " nodes").atMost(TIMEOUT).untilAsserted(() -> assertRunning(nodes));
         return this;
     }
 
@@ -133,7 +133,7 @@ public final class UserSet {
 
     /// Waits for three ready voters on three Kubernetes nodes.
     UserSet awaitSpread() {
-        await(name + " runs on three nodes").atMost(PATIENCE).untilAsserted(this::assertSpread);
+        await(name + " runs on three nodes").atMost(TIMEOUT).untilAsserted(this::assertSpread);
         return this;
     }
 
@@ -251,7 +251,7 @@ public final class UserSet {
 
     /// Polls, because the operator writes Events asynchronously.
     void awaitReasons(String... wanted) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(reasons()).contains(wanted));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(reasons()).contains(wanted));
     }
 
     List<Event> events() {
@@ -269,8 +269,8 @@ public final class UserSet {
     }
 
     PacedWriter writer(int replyMillis) {
-        HostAndPort door = masterDoor();
-        return new PacedWriter(() -> door, password(), replyMillis);
+        HostAndPort endpointAddress = masterAddress();
+        return new PacedWriter(() -> endpointAddress, password(), replyMillis);
     }
 
     /// Returns a writer that discovers the master through the current pods' Sentinel ports and connects to its pod.
@@ -303,7 +303,7 @@ public final class UserSet {
 
     /// Returns the address of the master Service if this machine can reach ClusterIPs. Otherwise returns that of a
     /// NodePort Service that selects the master by its role label.
-    HostAndPort masterDoor() {
+    HostAndPort masterAddress() {
         Service service = client().services()
                 .inNamespace(cluster.namespace())
                 .withName(name)
@@ -313,13 +313,13 @@ public final class UserSet {
 
     /// Connects through the master Service, retrying until it routes to the master.
     Jedis connect() {
-        HostAndPort door = masterDoor();
-        return await(name + " is reached at " + door)
-                .atMost(PATIENCE)
+        HostAndPort endpointAddress = masterAddress();
+        return await(name + " is reached at " + endpointAddress)
+                .atMost(TIMEOUT)
                 .ignoreException(JedisConnectionException.class)
                 .until(
                         () -> new Jedis(
-                                door,
+                                endpointAddress,
                                 DefaultJedisClientConfig.builder()
                                         .password(password())
                                         .build()),

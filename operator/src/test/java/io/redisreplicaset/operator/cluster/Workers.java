@@ -33,7 +33,7 @@ final class Workers {
 
     void powerOn(String name) throws IOException, InterruptedException {
         node("on", name);
-        await(name + " is ready").atMost(UserSet.PATIENCE).until(() -> isReady(name));
+        await(name + " is ready").atMost(UserSet.TIMEOUT).until(() -> isReady(name));
     }
 
     /// Returns the Ready condition, which lags behind a power-off by the grace period.

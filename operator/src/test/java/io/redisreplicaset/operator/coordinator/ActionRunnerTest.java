@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.resource.Obstacle;
-import io.redisreplicaset.operator.resource.Scene;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ final class ActionRunnerTest {
     private static final Action LABEL_ONE = new Action.Label("cache-1", NodeRole.MASTER);
     private static final Action LABEL_TWO = new Action.Label("cache-2", NodeRole.REPLICA);
 
-    private final ScriptedClock clock = ScriptedClock.at(Scene.NOW);
+    private final ScriptedClock clock = ScriptedClock.at(ViewFixture.NOW);
     private final Semaphore begun = new Semaphore(0);
     private final Semaphore mayEnd = new Semaphore(0);
     private final Semaphore ended = new Semaphore(0);
@@ -50,7 +50,7 @@ final class ActionRunnerTest {
         assertThat(actions.failuresOf(List.of(LABEL_ONE))).containsExactly("labelling node cache-1 as master: no");
 
         fails = false;
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         run(LABEL_ONE);
 
         assertThat(actions.failuresOf(List.of(LABEL_ONE, LABEL_TWO))).isEmpty();
@@ -61,9 +61,9 @@ final class ActionRunnerTest {
         actions.begin(LABEL_ONE);
         begun.acquireUninterruptibly();
         assertThat(actions.failuresOf(List.of(LABEL_ONE))).isEmpty();
-        assertThat(actions.nextAwake()).contains(Scene.NOW.plus(ActionRunner.SLOW));
+        assertThat(actions.nextAwake()).contains(ViewFixture.NOW.plus(ActionRunner.SLOW));
 
-        clock.pass(ActionRunner.SLOW);
+        clock.advance(ActionRunner.SLOW);
 
         assertThat(actions.isIdle()).isTrue();
         assertThat(actions.failuresOf(List.of(LABEL_ONE)))
@@ -96,35 +96,35 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void an_action_that_has_just_ended_rests_until_its_effect_can_be_seen() {
+    void a_completed_action_is_not_repeated_until_its_effect_can_be_observed() {
         run(LABEL_ONE);
 
         actions.begin(LABEL_ONE);
 
         assertThat(actions.isIdle()).isTrue();
-        assertThat(actions.nextAwake()).contains(Scene.NOW.plusMillis(100));
-        clock.pass(Duration.ofMillis(100));
+        assertThat(actions.nextAwake()).contains(ViewFixture.NOW.plusMillis(100));
+        clock.advance(Duration.ofMillis(100));
         assertThat(actions.nextAwake()).isEmpty();
         run(LABEL_ONE);
         assertThat(runtime.done).hasSize(2);
     }
 
     @Test
-    void an_action_that_did_not_work_rests_for_longer() {
+    void a_failed_action_backs_off_for_longer() {
         fails = true;
         run(LABEL_ONE);
 
-        clock.pass(Duration.ofMillis(499));
+        clock.advance(Duration.ofMillis(499));
         actions.begin(LABEL_ONE);
         assertThat(actions.isIdle()).isTrue();
 
-        clock.pass(Duration.ofMillis(1));
+        clock.advance(Duration.ofMillis(1));
         run(LABEL_ONE);
         assertThat(runtime.done).hasSize(2);
     }
 
     @Test
-    void a_command_for_a_node_that_cannot_be_reached_does_nothing_and_does_not_rest() {
+    void a_command_for_an_unreachable_node_does_nothing_and_does_not_back_off() {
         for (Action action : List.of(
                 new Action.Fence("cache-1", 2),
                 new Action.Promote("cache-1", 2, 1, List.of("disk-1")),
@@ -139,11 +139,11 @@ final class ActionRunnerTest {
     }
 
     @Test
-    void whoever_finds_it_idle_has_heard_of_every_end() {
+    void every_completion_is_signalled_before_the_runner_reports_idle() {
         Thread asking = Thread.currentThread();
         AtomicBoolean foundIdle = new AtomicBoolean();
-        AtomicBoolean told = new AtomicBoolean();
-        var news = new ActionRunner(
+        AtomicBoolean notified = new AtomicBoolean();
+        var runner = new ActionRunner(
                 "me",
                 runtime,
                 new NodeLinks(runtime, clock, () -> {}),
@@ -152,21 +152,21 @@ final class ActionRunnerTest {
                     while (!foundIdle.get() && asking.getState() != Thread.State.BLOCKED) {
                         Thread.onSpinWait();
                     }
-                    told.set(true);
+                    notified.set(true);
                 },
                 _ -> {},
                 ActionRunner.ofThreads(runtime));
         mayEnd.release();
 
-        news.begin(LABEL_ONE);
+        runner.begin(LABEL_ONE);
         begun.acquireUninterruptibly();
-        while (!news.isIdle()) {
+        while (!runner.isIdle()) {
             Thread.onSpinWait();
         }
-        boolean wasToldBefore = told.get();
+        boolean wasNotifiedBefore = notified.get();
         foundIdle.set(true);
 
-        assertThat(wasToldBefore).isTrue();
+        assertThat(wasNotifiedBefore).isTrue();
     }
 
     private void run(Action action) {

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.resource.Scene;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.util.List;
@@ -14,11 +14,11 @@ final class EventDeduplicatorTest {
     private static final Action.Emit SUSPECTED = Action.emit(Reason.MASTER_SUSPECTED, "cache-0: it is not ready");
     private static final Action.Emit RISK = Action.emit(Reason.DATA_LOSS_RISK, "two beginnings");
 
-    private final ScriptedClock clock = ScriptedClock.at(Scene.NOW);
+    private final ScriptedClock clock = ScriptedClock.at(ViewFixture.NOW);
     private final EventDeduplicator events = new EventDeduplicator(clock);
 
     @Test
-    void what_is_said_at_each_step_is_told_once() {
+    void an_event_repeated_at_each_step_is_emitted_once() {
         Action.Emit creating = created("cache-1");
 
         assertThat(events.fresh(List.of(creating))).containsExactly(creating);
@@ -28,14 +28,14 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void it_is_told_again_after_half_a_minute() {
+    void an_event_is_emitted_again_after_30_seconds() {
         assertThat(events.fresh(List.of(created("cache-1")))).hasSize(1);
         pass(30_000);
         assertThat(events.fresh(List.of(created("cache-1")))).hasSize(1);
     }
 
     @Test
-    void the_same_of_another_node_is_something_else() {
+    void the_same_reason_for_another_node_is_a_separate_event() {
         assertThat(events.fresh(List.of(created("cache-1"), created("cache-2"))))
                 .hasSize(2);
         assertThat(events.fresh(List.of(created("cache-1"), created("cache-2"))))
@@ -43,7 +43,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_node_that_is_made_deleted_and_made_again_is_told_each_time() {
+    void each_creation_and_deletion_of_a_node_is_emitted() {
         assertThat(events.fresh(List.of(created("cache-3")))).hasSize(1);
         assertThat(events.fresh(List.of(deleted("cache-3")))).hasSize(1);
         assertThat(events.fresh(List.of(created("cache-3")))).hasSize(1);
@@ -51,14 +51,14 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_node_that_is_told_to_follow_another_is_news_and_back_again_too() {
+    void each_change_of_upstream_is_emitted() {
         assertThat(events.fresh(List.of(repointed("cache-2", "cache-1")))).hasSize(1);
         assertThat(events.fresh(List.of(repointed("cache-2", "cache-0")))).hasSize(1);
         assertThat(events.fresh(List.of(repointed("cache-2", "cache-1")))).hasSize(1);
     }
 
     @Test
-    void a_node_that_refuses_to_follow_is_not_told_at_each_try() {
+    void retries_of_a_rejected_follow_are_not_emitted() {
         assertThat(events.fresh(List.of(repointed("cache-2", "cache-1")))).hasSize(1);
         for (int tries = 0; tries < 20; tries++) {
             pass(500);
@@ -68,7 +68,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_that_passes_within_a_second_is_no_news() {
+    void a_suspicion_shorter_than_a_second_is_not_emitted() {
         assertThat(events.fresh(List.of(SUSPECTED))).isEmpty();
         pass(900);
         assertThat(events.fresh(List.of(SUSPECTED))).isEmpty();
@@ -78,10 +78,10 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_suspicion_that_lasts_a_second_is_told() {
+    void a_suspicion_that_lasts_a_second_is_emitted() {
         events.fresh(List.of(SUSPECTED));
 
-        assertThat(events.nextEmission()).contains(Scene.NOW.plusSeconds(1));
+        assertThat(events.nextEmission()).contains(ViewFixture.NOW.plusSeconds(1));
         pass(1_000);
         assertThat(events.fresh(List.of(SUSPECTED))).containsExactly(SUSPECTED);
         assertThat(events.nextEmission()).isEmpty();
@@ -119,7 +119,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_copy_that_is_asked_for_and_not_needed_is_no_news() {
+    void a_full_sync_that_is_requested_but_not_needed_is_not_emitted() {
         Action.Emit copying = Action.emit(Reason.NODE_RESYNCING, "cache-1 copies the data of cache-0", "cache-1");
 
         assertThat(events.fresh(List.of(copying))).isEmpty();
@@ -132,7 +132,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void what_flickers_is_one_thing() {
+    void a_flapping_state_is_emitted_once() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         for (int flicker = 0; flicker < 50; flicker++) {
             pass(300);
@@ -143,7 +143,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void what_was_over_and_comes_back_is_told_again() {
+    void a_state_that_ends_and_returns_is_emitted_again() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         events.fresh(List.of());
         pass(2_000);
@@ -161,7 +161,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_that_lasts_is_told_again_after_half_a_minute() {
+    void a_lasting_state_is_emitted_again_after_30_seconds() {
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
         pass(30_000);
         assertThat(events.fresh(List.of(RISK))).hasSize(1);
@@ -169,7 +169,7 @@ final class EventDeduplicatorTest {
     }
 
     @Test
-    void a_state_is_told_beside_what_is_done_to_the_same_node() {
+    void a_state_and_an_action_on_the_same_node_are_both_emitted() {
         Action.Emit halted = Action.emit(Reason.ROLLING_UPDATE_HALTED, "cache-1 does not serve", "cache-1");
 
         assertThat(events.fresh(List.of(halted, repointed("cache-1", "cache-0"))))
@@ -192,7 +192,7 @@ final class EventDeduplicatorTest {
     }
 
     private void pass(long millis) {
-        clock.pass(Duration.ofMillis(millis));
+        clock.advance(Duration.ofMillis(millis));
     }
 
     private static Action.Emit created(String node) {

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.coordinator;
 
-import static io.redisreplicaset.operator.topology.SetSketch.NOW;
+import static io.redisreplicaset.operator.topology.SetFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
@@ -14,7 +14,7 @@ import io.redisreplicaset.operator.topology.model.FailoverTimeline.Span;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,36 +22,36 @@ import org.junit.jupiter.api.Test;
 
 final class FailoverStopwatchTest {
     private static final long EPOCH = 9;
-    private static final Action LEAD = new Action.RouteClients(SetSketch.name(1), EPOCH);
+    private static final Action ROUTE = new Action.RouteClients(SetFixture.name(1), EPOCH);
 
-    private final SetSketch set = SetSketch.running(3);
-    private final List<FailoverTimeline> told = new ArrayList<>();
-    private final FailoverStopwatch stopwatch = new FailoverStopwatch(told::add);
+    private final SetFixture set = SetFixture.running(3);
+    private final List<FailoverTimeline> timelines = new ArrayList<>();
+    private final FailoverStopwatch stopwatch = new FailoverStopwatch(timelines::add);
     private SetRecord record = set.record;
 
     @Test
     void the_stages_follow_one_another_without_a_gap() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
-        complete(LEAD);
-        assertThat(told).isEmpty();
+        complete(ROUTE);
+        assertThat(timelines).isEmpty();
 
-        stopwatch.actionSucceeded(LEAD, NOW.plusMillis(100));
+        stopwatch.actionSucceeded(ROUTE, NOW.plusMillis(100));
 
-        assertThat(told.getFirst().sentence())
+        assertThat(timelines.getFirst().sentence())
                 .isEqualTo(
-                        "The failover of epoch 9 from " + SetSketch.name(0) + " to " + SetSketch.name(1)
+                        "The failover of epoch 9 from " + SetFixture.name(0) + " to " + SetFixture.name(1)
                                 + " took 260 ms (detect 200 ms, fence 20 ms, select 10 ms, promote 30 ms; then route 40 ms): silent");
-        assertThat(told.getFirst().outcome()).isEqualTo("holds the most");
+        assertThat(timelines.getFirst().outcome()).isEqualTo("holds the most");
     }
 
     @Test
-    void clients_may_be_led_before_the_record_is_stored_and_by_a_label() {
-        Action label = new Action.Label(SetSketch.name(1), NodeRole.MASTER);
+    void clients_may_be_routed_by_a_label_before_the_record_is_stored() {
+        Action label = new Action.Label(SetFixture.name(1), NodeRole.MASTER);
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
         stopwatch.actionSucceeded(label, NOW.plusMillis(62));
-        stopwatch.actionSucceeded(new Action.Label(SetSketch.name(0), NodeRole.FENCED), NOW.plusMillis(65));
+        stopwatch.actionSucceeded(new Action.Label(SetFixture.name(0), NodeRole.FENCED), NOW.plusMillis(65));
 
         complete(label);
         stopwatch.actionSucceeded(label, NOW.plusMillis(500));
@@ -70,10 +70,10 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void a_failover_whose_clients_were_never_led_is_told_when_the_next_one_begins() {
+    void a_failover_whose_clients_were_never_routed_is_reported_when_the_next_begins() {
         begin(FailoverKind.FAILOVER, EPOCH);
         select();
-        complete(LEAD);
+        complete(ROUTE);
 
         begin(FailoverKind.FAILOVER, EPOCH + 1);
 
@@ -81,14 +81,14 @@ final class FailoverStopwatchTest {
     }
 
     @Test
-    void an_attempt_that_is_given_up_is_told_as_far_as_it_came() {
+    void an_aborted_attempt_is_reported_with_the_stages_it_reached() {
         begin(FailoverKind.FAILOVER, EPOCH);
 
         store(record.withAttempt(Optional.empty()), "no answer", 10_000, 10_005);
 
         assertThat(millis()).containsExactly(200L, 10_000L);
-        assertThat(told.getFirst().isCompleted()).isFalse();
-        assertThat(told.getFirst().outcome()).isEqualTo("no answer");
+        assertThat(timelines.getFirst().isCompleted()).isFalse();
+        assertThat(timelines.getFirst().outcome()).isEqualTo("no answer");
     }
 
     @Test
@@ -97,7 +97,7 @@ final class FailoverStopwatchTest {
         select();
         store(record.withMaster(new MasterRecord(set.voter(1), EPOCH), 1), "done", 60, 70);
 
-        assertThat(told).isEmpty();
+        assertThat(timelines).isEmpty();
     }
 
     @Test
@@ -108,7 +108,7 @@ final class FailoverStopwatchTest {
         store(completed(), "done", 30_000, 30_010);
 
         assertThat(millis()).startsWith(200L, 20L, 10L, 30L);
-        assertThat(told.getFirst().totalMillis()).isEqualTo(260);
+        assertThat(timelines.getFirst().totalMillis()).isEqualTo(260);
     }
 
     @Test
@@ -118,24 +118,24 @@ final class FailoverStopwatchTest {
         complete();
 
         assertThat(millis()).isEmpty();
-        assertThat(told.getFirst().sentence()).endsWith("took 260 ms (stages not measured): silent");
+        assertThat(timelines.getFirst().sentence()).endsWith("took 260 ms (stages not measured): silent");
     }
 
     private SetRecord completed() {
         return record.withMaster(new MasterRecord(set.voter(1), record.epoch()), 1)
                 .withLastFailover(
-                        new LastFailover(Optional.of(SetSketch.name(0)), SetSketch.name(1), "silent", 200, 260, NOW));
+                        new LastFailover(Optional.of(SetFixture.name(0)), SetFixture.name(1), "silent", 200, 260, NOW));
     }
 
     private List<Long> millis() {
-        assertThat(told).hasSize(1);
-        return told.getFirst().spans().stream().map(Span::millis).toList();
+        assertThat(timelines).hasSize(1);
+        return timelines.getFirst().spans().stream().map(Span::millis).toList();
     }
 
     private Attempt attempt(FailoverKind kind, long epoch) {
         return new Attempt(
                 epoch,
-                SetSketch.COORDINATOR,
+                SetFixture.COORDINATOR,
                 kind,
                 FailoverStage.FENCING,
                 Optional.of(set.voter(0)),

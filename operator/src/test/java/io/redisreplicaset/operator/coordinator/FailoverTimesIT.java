@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.RealNode;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
@@ -36,16 +36,16 @@ final class FailoverTimesIT {
     private Path directory = Path.of("");
 
     private RealSet set;
-    private LoneCoordinator first;
+    private CrashableCoordinator first;
     private Instant beforeFirstMaster = Instant.EPOCH;
 
     @BeforeEach
     void start() throws IOException {
         set = RealSet.start(directory);
         beforeFirstMaster = clock.instant();
-        first = new LoneCoordinator("first", set).start();
+        first = new CrashableCoordinator("first", set).start();
         set.awaitHealthy();
-        await("heartbeats from the master").atMost(ofSeconds(60)).until(this::replicasHearMaster);
+        await("heartbeats from the master").atMost(ofSeconds(60)).until(this::replicasReceiveMasterHeartbeats);
     }
 
     @AfterEach
@@ -60,7 +60,7 @@ final class FailoverTimesIT {
         String master = set.master();
         set.node(master).kill();
         Instant killedAt = clock.instant();
-        set.startAgain(master);
+        set.restart(master);
         set.node(master).awaitAnswer();
         await("the absence").atMost(ofSeconds(60)).until(() -> clock.instant().isAfter(killedAt.plus(ABSENCE)));
         Duration absence = Duration.between(killedAt, clock.instant());
@@ -78,16 +78,16 @@ final class FailoverTimesIT {
         Instant killedAt = clock.instant();
         first.awaitDeath();
 
-        LoneCoordinator successor = finishedBySuccessor();
+        CrashableCoordinator successor = finishedBySuccessor();
 
         assertOneTotal(successor, Duration.between(killedAt, Objects.requireNonNull(targetSavedAt.get())));
     }
 
-    private LoneCoordinator finishedBySuccessor() throws InterruptedException {
-        LoneCoordinator successor = new LoneCoordinator("successor", set).start();
+    private CrashableCoordinator finishedBySuccessor() throws InterruptedException {
+        CrashableCoordinator successor = new CrashableCoordinator("successor", set).start();
         await("a completed failover")
                 .atMost(ofSeconds(60))
-                .until(() -> successor.told.stream().anyMatch(event -> event.startsWith("FailoverCompleted")));
+                .until(() -> successor.emittedEvents.stream().anyMatch(event -> event.startsWith("FailoverCompleted")));
         await("its timeline")
                 .atMost(ofSeconds(30))
                 .until(() -> successor.timelines.stream().anyMatch(FailoverTimeline::isCompleted));
@@ -95,14 +95,14 @@ final class FailoverTimesIT {
         return successor;
     }
 
-    private void assertOneTotal(LoneCoordinator successor, Duration atLeast) {
+    private void assertOneTotal(CrashableCoordinator successor, Duration atLeast) {
         LastFailover last = set.store.record().lastFailover().orElseThrow();
         long total = last.totalMillis();
         assertThat(total)
                 .isBetween(
                         atLeast.toMillis(),
                         Duration.between(beforeFirstMaster, clock.instant()).toMillis());
-        assertThat(successor.told)
+        assertThat(successor.emittedEvents)
                 .filteredOn(event -> event.startsWith("FailoverCompleted"))
                 .singleElement()
                 .asString()
@@ -113,11 +113,11 @@ final class FailoverTimesIT {
                 .satisfies(timeline -> assertThat(timeline.sentence()).contains("took " + total + " ms"));
     }
 
-    private boolean replicasHearMaster() throws IOException, StatusMap.MissingField {
+    private boolean replicasReceiveMasterHeartbeats() throws IOException, StatusMap.MissingField {
         int hearing = 0;
         for (int port : set.ports()) {
             for (List<RespReply> peer :
-                    NodeTalk.status(port, RealNode.SET_PASSWORD).rows("peers")) {
+                    TestNodeClient.status(port, RealNode.SET_PASSWORD).rows("peers")) {
                 hearing += StatusMap.text(peer.get(ROLE_IN_PEER_ROW), "peers").equals("master") ? 1 : 0;
             }
         }

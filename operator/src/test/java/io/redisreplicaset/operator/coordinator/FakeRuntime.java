@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
-import io.redisreplicaset.operator.resource.Scene;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -17,11 +17,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// A runtime whose data nodes exist but have no address yet, so none can be polled.
 class FakeRuntime implements SetRuntime {
     final MemoryStore store = new MemoryStore();
-    final List<String> told = new CopyOnWriteArrayList<>();
+    final List<String> emittedEvents = new CopyOnWriteArrayList<>();
     final List<String> done = new CopyOnWriteArrayList<>();
     final List<ClusterView> reports = new CopyOnWriteArrayList<>();
     private final Map<String, RuntimeNode> nodes = new ConcurrentSkipListMap<>();
-    volatile SetIntent intent = Scene.intent(3);
+    volatile SetIntent intent = ViewFixture.intent(3);
 
     @Override
     public String setId() {
@@ -82,7 +82,7 @@ class FakeRuntime implements SetRuntime {
 
     @Override
     public void emit(Action.Emit event) {
-        told.add(event.reason().word() + ": " + event.message());
+        emittedEvents.add(event.reason().word() + ": " + event.message());
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.resource.Scene;
-import io.redisreplicaset.operator.resource.SceneNode;
+import io.redisreplicaset.operator.resource.ViewFixture;
+import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
 import org.junit.jupiter.api.Test;
 
 final class FullMemoryHoldTest {
@@ -30,24 +30,24 @@ final class FullMemoryHoldTest {
     @Test
     void a_higher_maxmemory_ends_the_hold_at_once() {
         assertThat(isFullAt(0, master(80).full())).isTrue();
-        assertThat(isFullAt(1, SceneNode.master(0).withMemory(120, 0, 304).using(80)))
+        assertThat(isFullAt(1, ObservedNodeBuilder.master(0).withMemory(120, 0, 304).using(80)))
                 .isFalse();
     }
 
     @Test
     void a_replica_starts_no_hold() {
         assertThat(isFullAt(
-                        0, SceneNode.replica(0).withMemory(80, 0, 256).using(80).full()))
+                        0, ObservedNodeBuilder.replica(0).withMemory(80, 0, 256).using(80).full()))
                 .isTrue();
         assertThat(isFullAt(1, master(79))).isFalse();
     }
 
-    private static SceneNode master(long usedMib) {
-        return SceneNode.master(0).withMemory(80, 0, 256).using(usedMib);
+    private static ObservedNodeBuilder master(long usedMib) {
+        return ObservedNodeBuilder.master(0).withMemory(80, 0, 256).using(usedMib);
     }
 
-    private boolean isFullAt(long seconds, SceneNode node) {
-        hold = hold.next(node.status(), Scene.NOW.plusSeconds(seconds));
+    private boolean isFullAt(long seconds, ObservedNodeBuilder node) {
+        hold = hold.next(node.status(), ViewFixture.NOW.plusSeconds(seconds));
         return hold.applyTo(node.status()).memory().isFull();
     }
 }

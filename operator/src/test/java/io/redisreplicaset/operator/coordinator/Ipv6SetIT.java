@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -15,23 +15,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Real nodes that the coordinator, and so each other, know only by an IPv6 address.
 final class Ipv6SetIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String HOST = "::1";
 
     @Test
     void a_set_begins_replicates_and_fails_over(@TempDir Path directory) throws IOException, InterruptedException {
         assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(HOST)) != null, "this machine has no IPv6");
         RealSet set = RealSet.start(directory, HOST);
-        LoneCoordinator coordinator = new LoneCoordinator("one", set).start();
+        CrashableCoordinator coordinator = new CrashableCoordinator("one", set).start();
         try {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
                 int master = set.node(set.master()).port();
                 assertThat(set.store.record().config().size()).isEqualTo(3);
-                assertThat(NodeTalk.ask(master, "SET", "key", "kept")).isEqualTo("OK");
-                assertThat(NodeTalk.ask(master, "INFO", "replication"))
+                assertThat(TestNodeClient.ask(master, "SET", "key", "kept")).isEqualTo("OK");
+                assertThat(TestNodeClient.ask(master, "INFO", "replication"))
                         .contains("slave0:ip=0:0:0:0:0:0:0:1,", "slave1:ip=0:0:0:0:0:0:0:1,");
                 for (int port : set.ports()) {
-                    assertThat(NodeTalk.ask(port, "GET", "key")).isEqualTo("kept");
+                    assertThat(TestNodeClient.ask(port, "GET", "key")).isEqualTo("kept");
                 }
             });
             set.awaitHealthy();
@@ -39,8 +39,8 @@ final class Ipv6SetIT {
             String killed = set.master();
             set.node(killed).kill();
 
-            await().atMost(PATIENCE).until(() -> !set.master().equals(killed));
-            assertThat(NodeTalk.ask(set.node(set.master()).port(), "GET", "key"))
+            await().atMost(TIMEOUT).until(() -> !set.master().equals(killed));
+            assertThat(TestNodeClient.ask(set.node(set.master()).port(), "GET", "key"))
                     .isEqualTo("kept");
         } finally {
             coordinator.die();

@@ -76,7 +76,7 @@ final class NodeCommandTest {
     }
 
     @Test
-    void a_node_without_peers_is_told_so() {
+    void a_node_without_peers_is_sent_an_empty_list() {
         assertThat(NodeCommand.peers(SET_ID, new Action.Peers("cache-0", List.of()))
                         .words())
                 .containsExactly("REPLICASET", "PEERS", SET_ID);

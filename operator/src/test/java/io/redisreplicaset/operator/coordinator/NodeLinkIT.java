@@ -11,7 +11,7 @@ import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -46,13 +46,13 @@ final class NodeLinkIT {
     private static RealNode node;
 
     private final MonotonicClock clock = new MonotonicClock();
-    private final AtomicInteger news = new AtomicInteger();
+    private final AtomicInteger notifications = new AtomicInteger();
     private NodeLink link;
 
     @BeforeAll
     static void startNode(@TempDir Path temporary) throws IOException {
         directory = temporary;
-        node = RealNode.start(directory, FreePorts.inARow(1), SET_ID, "cache-0").awaitAnswer();
+        node = RealNode.start(directory, FreePorts.findConsecutive(1), SET_ID, "cache-0").awaitAnswer();
     }
 
     @AfterAll
@@ -78,12 +78,12 @@ final class NodeLinkIT {
         link.start();
 
         awaitStatus(status -> status.role() == NodeRole.JOINING);
-        awaitNews(0);
+        awaitNotification(0);
     }
 
     @Test
     @Order(2)
-    void a_command_leaves_what_came_of_it() {
+    void a_command_updates_the_status() {
         run(NodeCommand.fence(SET_ID, "me", new Action.Fence("cache-0", 3)));
 
         assertThat(known().hasPromised(3, "me")).isTrue();
@@ -92,7 +92,7 @@ final class NodeLinkIT {
 
     @Test
     @Order(3)
-    void a_refusal_leaves_the_nodes_words_and_what_it_is() {
+    void a_rejected_command_records_the_error_and_the_status() {
         run(NodeCommand.fence(SET_ID, "somebody", new Action.Fence("cache-0", 2)));
 
         assertThat(link.refusal()).hasValueSatisfying(refusal -> {
@@ -112,20 +112,20 @@ final class NodeLinkIT {
         link = linkTo(SET_ID, "cache-0", Duration.ofHours(1));
         link.start();
         awaitStatus(status -> status.promisedEpoch() == 3);
-        int before = news.get();
+        int before = notifications.get();
 
-        try (NodeConnection another = NodeTalk.open(node.port(), RealNode.SET_PASSWORD)) {
-            NodeTalk.ask(another, "REPLICASET", "FENCE", SET_ID, "4", "me");
-            NodeTalk.ask(another, "REPLICASET", "PROMOTE", SET_ID, "4", "me", "1", known().nodeId());
+        try (NodeConnection another = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
+            TestNodeClient.ask(another, "REPLICASET", "FENCE", SET_ID, "4", "me");
+            TestNodeClient.ask(another, "REPLICASET", "PROMOTE", SET_ID, "4", "me", "1", known().nodeId());
         }
 
         awaitStatus(status -> status.isMasterOf(4));
-        awaitNews(before);
+        awaitNotification(before);
     }
 
     @Test
     @Order(5)
-    void a_status_is_as_old_as_its_question() {
+    void a_status_has_the_time_of_its_request() {
         link.start();
         awaitStatus(status -> true);
 
@@ -204,7 +204,7 @@ final class NodeLinkIT {
                 return setId;
             }
         };
-        return new NodeLink(name, new Address("127.0.0.1", node.port()), runtime, poll, clock, news::incrementAndGet);
+        return new NodeLink(name, new Address("127.0.0.1", node.port()), runtime, poll, clock, notifications::incrementAndGet);
     }
 
     /// Retries the command until it gets a reply, because the 300 ms timeout is short for a data node that has just
@@ -217,8 +217,8 @@ final class NodeLinkIT {
     }
 
     /// Waits for the change callback, which runs shortly after the status is stored.
-    private void awaitNews(int before) {
-        await().atMost(ofSeconds(20)).until(() -> news.get() > before);
+    private void awaitNotification(int before) {
+        await().atMost(ofSeconds(20)).until(() -> notifications.get() > before);
     }
 
     private void awaitStatus(Predicate<NodeStatus> wanted) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// Tests closing a link that is waiting for a reply. The fake data node accepts connections but never replies, and the
 /// link's timeout is so long that any thread that waits for it fails the test.
 final class NodeLinkTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration LINK_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration TOO_LONG = Duration.ofSeconds(60);
 
     private final FakeRuntime runtime = new FakeRuntime() {
@@ -30,15 +30,15 @@ final class NodeLinkTest {
     private ServerSocket muteNode;
     private Socket connection;
     private NodeLink link;
-    private Thread asking;
+    private Thread poller;
 
     @BeforeEach
-    void ask() throws IOException {
+    void startPoll() throws IOException {
         muteNode = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         muteNode.setSoTimeout(Math.toIntExact(TOO_LONG.toMillis()));
         Address address = new Address(muteNode.getInetAddress().getHostAddress(), muteNode.getLocalPort());
-        link = new NodeLink("cache-0", address, runtime, PATIENCE, PATIENCE, new MonotonicClock(), () -> {});
-        asking = Thread.ofVirtual().start(link::pollStatus);
+        link = new NodeLink("cache-0", address, runtime, LINK_TIMEOUT, LINK_TIMEOUT, new MonotonicClock(), () -> {});
+        poller = Thread.ofVirtual().start(link::pollStatus);
         connection = muteNode.accept();
         assertThat(connection.getInputStream().read())
                 .as("the first byte of the question")
@@ -59,16 +59,16 @@ final class NodeLinkTest {
     }
 
     @Test
-    void closing_wakes_who_waits_for_the_reply() throws InterruptedException {
+    void closing_wakes_the_thread_that_waits_for_the_reply() throws InterruptedException {
         Thread.ofVirtual().start(link::close);
 
-        assertThat(asking.join(TOO_LONG)).isTrue();
+        assertThat(poller.join(TOO_LONG)).isTrue();
     }
 
     @Test
-    void a_link_that_is_closed_asks_nobody() throws InterruptedException {
+    void a_closed_link_does_not_poll() throws InterruptedException {
         Thread.ofVirtual().start(link::close);
-        assertThat(asking.join(TOO_LONG)).isTrue();
+        assertThat(poller.join(TOO_LONG)).isTrue();
         Observation<NodeStatus> last = link.status();
 
         link.pollStatus();

@@ -34,13 +34,13 @@ final class NodeStatusReaderTest {
             List.of("setId", "name", "nodeId", "runId", "role", "promisedEpoch", "historyEpoch", "rootEpoch", "offset");
 
     /// Protocol fields that affect no operator decision.
-    private static final List<String> OF_NO_CONSEQUENCE =
+    private static final List<String> IGNORED_FIELDS =
             List.of("version", "replid", "replid2", "secondOffset", "committedOffset", "replicas");
 
     private final Map<String, RespReply> fields = replica();
 
     @Test
-    void reads_all_that_a_replica_says() {
+    void parses_every_field_of_a_replica_status() {
         assertThat(read())
                 .isEqualTo(new Reading.Parsed(new NodeStatus(
                         "disk-1",
@@ -77,29 +77,29 @@ final class NodeStatusReaderTest {
     }
 
     @Test
-    void a_node_says_what_its_disk_refuses_or_is_of_a_release_that_does_not() {
-        assertThat(understood().disk().error()).isEmpty();
+    void the_disk_error_is_parsed_if_the_release_reports_it() {
+        assertThat(parsed().disk().error()).isEmpty();
 
         fields.put("diskError", text("No space left on device"));
 
-        assertThat(understood().disk().error()).isEqualTo("No space left on device");
+        assertThat(parsed().disk().error()).isEqualTo("No space left on device");
     }
 
     @Test
     void a_node_can_promise_unless_it_says_otherwise() {
         fields.remove("canPromise");
-        assertThat(understood().canPromise()).isTrue();
+        assertThat(parsed().canPromise()).isTrue();
 
         fields.put("canPromise", whole(0));
 
-        assertThat(understood().canPromise()).isFalse();
+        assertThat(parsed().canPromise()).isFalse();
     }
 
     @Test
     void a_node_that_follows_nobody_has_no_upstream() {
         fields.put("upstream", text(""));
 
-        assertThat(understood().link().upstream()).isEmpty();
+        assertThat(parsed().link().upstream()).isEmpty();
     }
 
     static List<String> fieldsWithoutDefault() {
@@ -108,10 +108,10 @@ final class NodeStatusReaderTest {
 
     @ParameterizedTest
     @MethodSource("fieldsWithoutDefault")
-    void a_status_that_does_not_tell_whose_it_is_or_what_is_held_is_no_status(String field) {
+    void a_status_without_a_required_field_is_invalid(String field) {
         fields.remove(field);
 
-        assertThat(useless()).startsWith("the node's status has no field '" + field + "' that is ");
+        assertThat(parseError()).startsWith("the node's status has no field '" + field + "' that is ");
     }
 
     static List<String> fieldsWithDefault() {
@@ -125,14 +125,14 @@ final class NodeStatusReaderTest {
     void any_other_field_may_be_missing(String field) {
         fields.remove(field);
 
-        assertThat(understood().nodeId()).isEqualTo("disk-1");
+        assertThat(parsed().nodeId()).isEqualTo("disk-1");
     }
 
     @Test
-    void what_is_missing_claims_nothing_but_that_a_node_can_promise() {
+    void missing_fields_get_conservative_defaults_except_can_promise() {
         fields.keySet().retainAll(WITHOUT_DEFAULT);
 
-        assertThat(understood())
+        assertThat(parsed())
                 .isEqualTo(new NodeStatus(
                         "disk-1",
                         "run-7",
@@ -158,7 +158,7 @@ final class NodeStatusReaderTest {
 
     static List<String> fieldsThatMatter() {
         return replica().keySet().stream()
-                .filter(name -> !OF_NO_CONSEQUENCE.contains(name))
+                .filter(name -> !IGNORED_FIELDS.contains(name))
                 .toList();
     }
 
@@ -167,7 +167,7 @@ final class NodeStatusReaderTest {
     void a_field_of_another_type_makes_the_status_useless(String field) {
         fields.put(field, new RespReply.Failure("ERR"));
 
-        assertThat(useless()).startsWith("the node's status has no field '" + field + "' that is ");
+        assertThat(parseError()).startsWith("the node's status has no field '" + field + "' that is ");
     }
 
     @ParameterizedTest
@@ -178,7 +178,7 @@ final class NodeStatusReaderTest {
         fields.put("stalledMs", whole(2_400));
         fields.put("stallReason", text("a script runs"));
 
-        assertThat(understood().activity()).isEqualTo(new Activity(work, 2_500, 2_400, "a script runs"));
+        assertThat(parsed().activity()).isEqualTo(new Activity(work, 2_500, 2_400, "a script runs"));
     }
 
     @Test
@@ -187,22 +187,22 @@ final class NodeStatusReaderTest {
         fields.put("weather", array());
         fields.put("peers", array(row(peer("cache-0", "disk-0"), text("and"), text("more"))));
 
-        assertThat(understood().peers()).hasSize(1);
+        assertThat(parsed().peers()).hasSize(1);
     }
 
     @Test
-    void a_peer_of_which_less_is_told_makes_the_status_useless() {
+    void a_peer_with_too_few_fields_makes_the_status_invalid() {
         fields.put(
                 "peers", array(new RespReply.Sequence(peer("cache-0", "disk-0").subList(0, 5))));
 
-        assertThat(useless()).isEqualTo("the node's status has no field 'peers' that is rows of 6");
+        assertThat(parseError()).isEqualTo("the node's status has no field 'peers' that is rows of 6");
     }
 
     @Test
     void a_role_of_a_newer_release_makes_the_status_useless() {
         fields.put("role", text("witness"));
 
-        assertThat(useless())
+        assertThat(parseError())
                 .isEqualTo(
                         "the node's status has no field 'role' that is a role that this release knows, got 'witness'");
     }
@@ -211,7 +211,7 @@ final class NodeStatusReaderTest {
     void a_state_of_the_link_of_a_newer_release_makes_the_status_useless() {
         fields.put("linkStatus", text("resting"));
 
-        assertThat(useless())
+        assertThat(parseError())
                 .isEqualTo("the node's status has no field 'linkStatus' that is a state that this release knows, got"
                         + " 'resting'");
     }
@@ -221,7 +221,7 @@ final class NodeStatusReaderTest {
     void every_role_of_the_protocol_is_known(NodeRole role) {
         fields.put("role", text(role.word()));
 
-        assertThat(understood().role()).isEqualTo(role);
+        assertThat(parsed().role()).isEqualTo(role);
     }
 
     @ParameterizedTest
@@ -229,31 +229,31 @@ final class NodeStatusReaderTest {
     void every_state_of_a_link_is_known(LinkStatus link) {
         fields.put("linkStatus", text(link.word()));
 
-        assertThat(understood().link().status()).isEqualTo(link);
+        assertThat(parsed().link().status()).isEqualTo(link);
     }
 
     @Test
     void a_node_of_another_set_is_not_the_one_that_was_asked() {
         fields.put("setId", text("another"));
 
-        assertThat(useless()).isEqualTo("its address belongs to cache-1 of set 'another' instead");
+        assertThat(parseError()).isEqualTo("its address belongs to cache-1 of set 'another' instead");
     }
 
     @Test
     void another_node_of_the_set_is_not_the_one_that_was_asked() {
         fields.put("name", text("cache-2"));
 
-        assertThat(useless()).isEqualTo("its address belongs to cache-2 of set '2f6c0f3e' instead");
+        assertThat(parseError()).isEqualTo("its address belongs to cache-2 of set '2f6c0f3e' instead");
     }
 
     @Test
-    void a_refusal_is_told_in_the_nodes_words() {
+    void an_error_reply_is_reported_verbatim() {
         assertThat(NodeStatusReader.read(new RespReply.Failure("NOAUTH Authentication required."), SET_ID, "cache-1"))
                 .isEqualTo(new Reading.Invalid("NOAUTH Authentication required."));
     }
 
     @Test
-    void what_is_no_map_is_no_status() {
+    void a_reply_that_is_not_a_map_is_invalid() {
         for (RespReply reply : List.of(new RespReply.Text("OK"), new RespReply.Absent(), array(text("setId")))) {
             assertThat(NodeStatusReader.read(reply, SET_ID, "cache-1"))
                     .as("%s", reply)
@@ -269,14 +269,14 @@ final class NodeStatusReaderTest {
         return NodeStatusReader.read(new RespReply.Sequence(flat), SET_ID, "cache-1");
     }
 
-    private NodeStatus understood() {
+    private NodeStatus parsed() {
         return switch (read()) {
             case Reading.Parsed(NodeStatus status) -> status;
             case Reading.Invalid(String why) -> throw new AssertionError(why);
         };
     }
 
-    private String useless() {
+    private String parseError() {
         return switch (read()) {
             case Reading.Parsed(NodeStatus status) -> throw new AssertionError("understood: " + status);
             case Reading.Invalid(String why) -> why;

@@ -49,17 +49,17 @@ final class NodeTlsIT {
         directory = temporary;
         authority = new TestCertificates(Instant.now());
         first = authority.issue();
-        give(first);
+        writeCredentials(first);
         List<String> words = new ArrayList<>(List.of("--replicaset-tls", "required", "--tls-auth-clients", "yes"));
         words.addAll(List.of("--tls-cert-file", directory.resolve("tls.crt").toString()));
         words.addAll(List.of("--tls-key-file", directory.resolve("tls.key").toString()));
         words.addAll(
                 List.of("--tls-ca-cert-file", directory.resolve("trusted.crt").toString()));
         node = RealNode.start(
-                directory, FreePorts.inARow(1), new FakeRuntime().setId(), "cache-0", words.toArray(String[]::new));
+                directory, FreePorts.findConsecutive(1), new FakeRuntime().setId(), "cache-0", words.toArray(String[]::new));
     }
 
-    private static void give(Credentials credentials) throws IOException {
+    private static void writeCredentials(Credentials credentials) throws IOException {
         for (Map.Entry<String, String> file : credentials.files().entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
@@ -72,7 +72,7 @@ final class NodeTlsIT {
 
     @BeforeEach
     void awaitTheFirstCertificate() throws IOException {
-        give(first);
+        writeCredentials(first);
         awaitShowing(link(Optional.of(first)), first);
     }
 
@@ -82,7 +82,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void a_node_is_fenced_over_tls_and_a_watch_tells_of_it_long_before_the_next_poll() {
+    void a_node_is_fenced_over_tls_and_a_watch_reports_it_before_the_next_poll() {
         NodeLink watching = link(Optional.of(first), Duration.ofMinutes(10));
         awaitStatus(watching, status -> status.promisedEpoch() == 0);
         NodeLink steering = links.getFirst();
@@ -99,7 +99,7 @@ final class NodeTlsIT {
     }
 
     @Test
-    void a_node_tells_which_files_it_has_read() throws IOException {
+    void a_node_reports_which_certificates_it_has_loaded() throws IOException {
         Credentials next = authority
                 .issue()
                 .trusting(List.of(
@@ -109,16 +109,16 @@ final class NodeTlsIT {
                                 .authorities()
                                 .getFirst()));
 
-        give(next);
+        writeCredentials(next);
 
         awaitShowing(links.getFirst(), next);
     }
 
     @Test
-    void a_certificate_that_has_ended_still_opens_links_within_the_set() throws IOException {
+    void an_expired_certificate_still_opens_links_within_the_set() throws IOException {
         Credentials ended = new TestCertificates(Instant.now().minus(Duration.ofDays(100))).issue();
 
-        give(ended);
+        writeCredentials(ended);
 
         awaitShowing(link(Optional.of(ended)), ended);
     }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.SetRecord;
@@ -47,7 +47,7 @@ final class RealSet {
 
     /// @param host the address that coordinators use for the data nodes; tests always use 127.0.0.1
     static RealSet start(Path directory, String host) throws IOException {
-        RealSet set = new RealSet(directory, host, FreePorts.inARow(NODES));
+        RealSet set = new RealSet(directory, host, FreePorts.findConsecutive(NODES));
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
             set.nodes.add(set.startNode(ordinal));
         }
@@ -66,7 +66,7 @@ final class RealSet {
     }
 
     /// Restarts a data node on its existing disk, as a kubelet would.
-    void startAgain(String name) throws IOException {
+    void restart(String name) throws IOException {
         int ordinal = name.charAt(name.length() - 1) - '0';
         nodes.set(ordinal, startNode(ordinal));
     }
@@ -120,16 +120,16 @@ final class RealSet {
         long epoch = record.master().get().epoch();
         String name = record.master().get().node().name();
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
-            if (!isInItsPlace(ordinal, ("cache-" + ordinal).equals(name), epoch)) {
+            if (!hasExpectedRole(ordinal, ("cache-" + ordinal).equals(name), epoch)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isInItsPlace(int ordinal, boolean isMaster, long epoch) {
+    private boolean hasExpectedRole(int ordinal, boolean isMaster, long epoch) {
         try {
-            StatusMap status = NodeTalk.status(firstPort + ordinal, RealNode.SET_PASSWORD);
+            StatusMap status = TestNodeClient.status(firstPort + ordinal, RealNode.SET_PASSWORD);
             boolean isInEpoch = status.whole("historyEpoch") == epoch;
             return isInEpoch
                     && (isMaster

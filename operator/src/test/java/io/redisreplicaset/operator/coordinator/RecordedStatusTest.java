@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import io.redisreplicaset.operator.topology.model.HistoryPosition;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
@@ -23,7 +23,7 @@ final class RecordedStatusTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.1", "0.2", "0.3"})
     void the_status_of_every_release_is_understood(String release) throws IOException {
-        Reading reading = NodeStatusReader.read(NodeTalk.reply(recorded(release)), "2f6c0f3e", "cache-1");
+        Reading reading = NodeStatusReader.read(TestNodeClient.reply(recorded(release)), "2f6c0f3e", "cache-1");
 
         assertThat(reading).isInstanceOfSatisfying(Reading.Parsed.class, understood -> {
             NodeStatus status = understood.status();
@@ -49,7 +49,7 @@ final class RecordedStatusTest {
     void the_memory_use_is_read() throws IOException {
         var budget = new NodeStatus.MemoryBudget(10 << 20, 256 << 20, false);
 
-        assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.3")), "2f6c0f3e", "cache-1"))
+        assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.3")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
                         read -> assertThat(read.status().memory())
@@ -58,7 +58,7 @@ final class RecordedStatusTest {
 
     @Test
     void an_earlier_release_reports_no_memory_budget() throws IOException {
-        assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
+        assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
                         read -> assertThat(read.status().memory().budget()).isEmpty());
@@ -66,7 +66,7 @@ final class RecordedStatusTest {
 
     @Test
     void the_space_on_the_disk_is_read() throws IOException {
-        assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
+        assertThat(NodeStatusReader.read(TestNodeClient.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(
                         Reading.Parsed.class,
                         read -> assertThat(read.status().disk().space()).isEqualTo(new DiskSpace(1000, 85)));

@@ -18,7 +18,7 @@ final class ReleasedCommandsTest {
     private static final Address MASTER = new Address("10.0.0.1", 6379);
 
     @TestFactory
-    Stream<DynamicTest> the_commands_of_each_release_are_still_said_word_for_word() throws IOException {
+    Stream<DynamicTest> the_commands_of_each_release_are_still_sent_unchanged() throws IOException {
         List<String> today = Stream.of(
                         NodeCommand.STATUS,
                         NodeCommand.fence("set", "operator-1", new Action.Fence("cache-1", 4)),

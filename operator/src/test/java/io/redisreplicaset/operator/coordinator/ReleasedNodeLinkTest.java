@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// The link to a data node whose status has no `busyMs`, and which is therefore also sent `PING`.
 final class ReleasedNodeLinkTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final AtomicInteger pings = new AtomicInteger();
     private final FakeRuntime runtime = new FakeRuntime() {
@@ -42,7 +42,7 @@ final class ReleasedNodeLinkTest {
         node = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
         Address address = new Address(node.getInetAddress().getHostAddress(), node.getLocalPort());
-        link = new NodeLink("cache-1", address, runtime, PATIENCE, PATIENCE, new MonotonicClock(), () -> {});
+        link = new NodeLink("cache-1", address, runtime, TIMEOUT, TIMEOUT, new MonotonicClock(), () -> {});
     }
 
     @AfterEach

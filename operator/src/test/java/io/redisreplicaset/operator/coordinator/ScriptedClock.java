@@ -29,7 +29,7 @@ final class ScriptedClock implements InstantSource {
         return now;
     }
 
-    synchronized void pass(Duration time) {
+    synchronized void advance(Duration time) {
         now = now.plus(time);
     }
 }

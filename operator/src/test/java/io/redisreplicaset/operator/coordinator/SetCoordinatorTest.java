@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.failover.FailoverStep;
-import io.redisreplicaset.operator.resource.Scene;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class SetCoordinatorTest {
-    private final ScriptedClock clock = ScriptedClock.ticking(Scene.NOW, Duration.ofMillis(100));
+    private final ScriptedClock clock = ScriptedClock.ticking(ViewFixture.NOW, Duration.ofMillis(100));
     private final AtomicInteger wakes = new AtomicInteger();
 
     @Test
@@ -35,7 +35,7 @@ final class SetCoordinatorTest {
         assertThat(Set.copyOf(runtime.done))
                 .containsExactlyInAnyOrder(
                         "create cache-0 0123456789", "create cache-1 0123456789", "create cache-2 0123456789");
-        assertThat(runtime.told)
+        assertThat(runtime.emittedEvents)
                 .containsExactly(
                         "NodeCreated: Creating node cache-0",
                         "NodeCreated: Creating node cache-1",
@@ -46,7 +46,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void what_a_set_looks_like_is_reported_when_it_has_settled() throws InterruptedException {
+    void the_view_is_reported_at_the_end_of_a_reconcile() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
 
         coordinator(runtime).reconcile();
@@ -57,7 +57,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void a_node_that_cannot_be_made_is_tried_again_later_and_keeps_nobody_from_the_others()
+    void a_failed_node_creation_is_retried_and_does_not_block_the_others()
             throws InterruptedException {
         AtomicInteger tries = new AtomicInteger();
         FakeRuntime runtime = new FakeRuntime() {
@@ -74,7 +74,7 @@ final class SetCoordinatorTest {
         coordinator.reconcile();
         assertThat(runtime.nodes()).extracting(RuntimeNode::name).contains("cache-0", "cache-2");
         while (runtime.nodes().size() < 3) {
-            clock.pass(Duration.ofSeconds(1));
+            clock.advance(Duration.ofSeconds(1));
             coordinator.reconcile();
         }
 
@@ -82,22 +82,22 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void another_number_of_nodes_is_told_once() throws InterruptedException {
+    void scaling_is_reported_once() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
         SetCoordinator coordinator = coordinator(runtime);
         coordinator.reconcile();
-        runtime.told.clear();
+        runtime.emittedEvents.clear();
 
-        runtime.intent = Scene.intent(4);
+        runtime.intent = ViewFixture.intent(4);
         coordinator.reconcile();
-        clock.pass(Duration.ofSeconds(1));
+        clock.advance(Duration.ofSeconds(1));
         coordinator.reconcile();
 
-        assertThat(runtime.told).containsExactly("ScaledUp: Scaling from 3 to 4 nodes", "NodeCreated: Creating node cache-3");
+        assertThat(runtime.emittedEvents).containsExactly("ScaledUp: Scaling from 3 to 4 nodes", "NodeCreated: Creating node cache-3");
     }
 
     @Test
-    void an_attempt_that_somebody_left_behind_is_closed_after_the_detection_timeout() throws InterruptedException {
+    void an_abandoned_attempt_is_closed_after_the_detection_timeout() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
         runtime.store.put(openAttempt());
         SetCoordinator coordinator = coordinator(runtime);
@@ -106,12 +106,12 @@ final class SetCoordinatorTest {
         coordinator.reconcile();
 
         assertThat(runtime.record().attempt()).isEmpty();
-        assertThat(runtime.told)
+        assertThat(runtime.emittedEvents)
                 .contains("FailoverAborted: The failover of epoch 2 was aborted: operator-1 did not finish it");
     }
 
     @Test
-    void a_record_that_somebody_else_wrote_meanwhile_is_read_again_and_nothing_is_told() throws InterruptedException {
+    void a_record_conflict_causes_a_reread_and_emits_no_event() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime() {
             private boolean isFirst = true;
 
@@ -129,13 +129,13 @@ final class SetCoordinatorTest {
 
         coordinator(runtime).reconcile();
 
-        assertThat(runtime.told).noneMatch(event -> event.startsWith("FailoverAborted"));
+        assertThat(runtime.emittedEvents).noneMatch(event -> event.startsWith("FailoverAborted"));
         assertThat(runtime.record().version()).as("of whoever was faster").isEqualTo("3");
         assertThat(runtime.reports.getLast().record()).isEqualTo(runtime.record());
     }
 
     @Test
-    void changes_are_advanced_once_a_settling_and_before_the_report() throws InterruptedException {
+    void changes_are_advanced_once_per_reconcile_and_before_the_report() throws InterruptedException {
         List<Integer> reportsBefore = new ArrayList<>();
         FakeRuntime runtime = new FakeRuntime() {
             @Override
@@ -151,7 +151,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void news_wake_who_is_to_settle() {
+    void a_change_signal_triggers_a_reconcile() {
         SetCoordinator coordinator = coordinator(new FakeRuntime());
 
         coordinator.signalChange();
@@ -160,7 +160,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void news_that_come_while_it_settles_are_not_lost() throws InterruptedException {
+    void a_change_signal_during_a_reconcile_is_not_lost() throws InterruptedException {
         SetCoordinator[] coordinator = new SetCoordinator[1];
         coordinator[0] = coordinator(new FakeRuntime() {
             @Override
@@ -175,7 +175,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void a_store_that_cannot_be_read_is_told_to_the_caller_and_asked_again() throws InterruptedException {
+    void a_store_read_error_reaches_the_caller_and_the_next_reconcile_retries() throws InterruptedException {
         AtomicInteger reads = new AtomicInteger();
         FakeRuntime runtime = new FakeRuntime() {
             @Override
@@ -197,34 +197,34 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void who_settles_is_sent_away_when_it_is_closed() throws InterruptedException {
-        CountDownLatch isSettling = new CountDownLatch(1);
+    void closing_ends_a_running_reconcile() throws InterruptedException {
+        CountDownLatch isReconciling = new CountDownLatch(1);
         FakeRuntime runtime = new FakeRuntime() {
             @Override
             public void create(String node, String revision) {
                 super.create(node, revision);
-                isSettling.countDown();
+                isReconciling.countDown();
             }
         };
         // With a stopped clock, the reconcile waits indefinitely for the other coordinator's attempt.
         runtime.store.put(openAttempt());
-        SetCoordinator coordinator = new SetCoordinator("me", runtime, ScriptedClock.at(Scene.NOW), () -> {});
-        Thread settling = Thread.ofVirtual().start(() -> {
+        SetCoordinator coordinator = new SetCoordinator("me", runtime, ScriptedClock.at(ViewFixture.NOW), () -> {});
+        Thread reconciling = Thread.ofVirtual().start(() -> {
             try {
                 coordinator.reconcile();
             } catch (InterruptedException unwanted) {
                 throw new IllegalStateException(unwanted);
             }
         });
-        isSettling.await();
+        isReconciling.await();
 
         coordinator.close();
 
-        assertThat(settling.join(Duration.ofSeconds(20))).isTrue();
+        assertThat(reconciling.join(Duration.ofSeconds(20))).isTrue();
     }
 
     @Test
-    void who_settles_can_be_interrupted_and_can_settle_again() throws InterruptedException {
+    void a_reconcile_can_be_interrupted_and_run_again() throws InterruptedException {
         FakeRuntime runtime = new FakeRuntime();
         runtime.store.put(openAttempt());
         SetCoordinator coordinator = coordinator(runtime);
@@ -233,7 +233,7 @@ final class SetCoordinatorTest {
         assertThatThrownBy(coordinator::reconcile).isInstanceOf(InterruptedException.class);
 
         runtime.store.put(runtime.record().withAttempt(Optional.empty()));
-        assertThat(coordinator.reconcile()).isAfter(Scene.NOW);
+        assertThat(coordinator.reconcile()).isAfter(ViewFixture.NOW);
     }
 
     private SetCoordinator coordinator(FakeRuntime runtime) {
@@ -242,7 +242,7 @@ final class SetCoordinatorTest {
     }
 
     private static SetIntent shortDetection() {
-        SetIntent intent = Scene.intent(3);
+        SetIntent intent = ViewFixture.intent(3);
         return new SetIntent(
                 intent.setName(),
                 intent.replicas(),
@@ -262,7 +262,7 @@ final class SetCoordinatorTest {
     }
 
     private static SetRecord openAttempt() {
-        return Scene.atRest()
+        return ViewFixture.atRest()
                 .view()
                 .record()
                 .withAttempt(Optional.of(new Attempt(
@@ -275,6 +275,6 @@ final class SetCoordinatorTest {
                         Optional.empty(),
                         "dead",
                         0,
-                        Scene.NOW)));
+                        ViewFixture.NOW)));
     }
 }

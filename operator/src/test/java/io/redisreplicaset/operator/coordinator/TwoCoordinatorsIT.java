@@ -23,12 +23,12 @@ final class TwoCoordinatorsIT {
     private Path directory = Path.of("");
 
     private RealSet set;
-    private OpenWrites openWrites;
+    private WritableMasterMonitor openWrites;
 
     @BeforeEach
     void start() throws IOException {
         set = RealSet.start(directory);
-        openWrites = new OpenWrites(set);
+        openWrites = new WritableMasterMonitor(set);
     }
 
     @AfterEach
@@ -38,15 +38,15 @@ final class TwoCoordinatorsIT {
 
     @Test
     void two_at_once_are_harmless() throws IOException, InterruptedException {
-        LoneCoordinator one = new LoneCoordinator("one", set).start();
-        LoneCoordinator two = new LoneCoordinator("two", set).start();
+        CrashableCoordinator one = new CrashableCoordinator("one", set).start();
+        CrashableCoordinator two = new CrashableCoordinator("two", set).start();
         set.awaitHealthy();
 
         for (int round = 0; round < 3; round++) {
             String killed = set.master();
             set.node(killed).kill();
             awaitAnotherThan(killed);
-            set.startAgain(killed);
+            set.restart(killed);
             set.awaitHealthy();
         }
         String frozen = set.master();
@@ -66,9 +66,9 @@ final class TwoCoordinatorsIT {
 
     @Test
     void a_failover_that_is_closed_just_before_its_promotion_counts_once() throws InterruptedException {
-        LoneCoordinator slow = new LoneCoordinator("slow", set).start();
+        CrashableCoordinator slow = new CrashableCoordinator("slow", set).start();
         set.awaitHealthy();
-        LoneCoordinator impatient = new LoneCoordinator("impatient", set);
+        CrashableCoordinator impatient = new CrashableCoordinator("impatient", set);
         impatient.dieAtSave(1, false);
         slow.afterSave = saved -> {
             if (saved.attempt()
@@ -94,8 +94,8 @@ final class TwoCoordinatorsIT {
         assertThat(completions(slow) + completions(impatient)).isEqualTo(before + 1);
     }
 
-    private static long completions(LoneCoordinator coordinator) {
-        return coordinator.told.stream()
+    private static long completions(CrashableCoordinator coordinator) {
+        return coordinator.emittedEvents.stream()
                 .filter(event -> event.matches("(Failover|Switchover)Completed: .*"))
                 .count();
     }
@@ -103,7 +103,7 @@ final class TwoCoordinatorsIT {
     @Test
     void a_failover_whose_coordinator_dies_before_or_after_any_write_is_finished_by_another()
             throws IOException, InterruptedException {
-        LoneCoordinator present = new LoneCoordinator("present-0", set).start();
+        CrashableCoordinator present = new CrashableCoordinator("present-0", set).start();
         set.awaitHealthy();
 
         for (int save = 1; save <= 3; save++) {
@@ -113,9 +113,9 @@ final class TwoCoordinatorsIT {
                 set.node(killed).kill();
                 present.awaitDeath();
 
-                present = new LoneCoordinator("present-" + save + before, set).start();
+                present = new CrashableCoordinator("present-" + save + before, set).start();
                 awaitAnotherThan(killed);
-                set.startAgain(killed);
+                set.restart(killed);
                 set.awaitHealthy();
             }
         }
@@ -130,17 +130,17 @@ final class TwoCoordinatorsIT {
         long seed = System.nanoTime();
         reporter.publishEntry("seed", String.valueOf(seed));
         Random random = new Random(seed);
-        LoneCoordinator present = new LoneCoordinator("present-0", set).start();
+        CrashableCoordinator present = new CrashableCoordinator("present-0", set).start();
         set.awaitHealthy();
 
         for (int round = 1; round <= 4; round++) {
             String killed = set.master();
             set.node(killed).kill();
-            set.startAgain(killed);
+            set.restart(killed);
             await().pollDelay(ofMillis(random.nextInt(120))).until(() -> true);
             present.die();
 
-            present = new LoneCoordinator("present-" + round, set).start();
+            present = new CrashableCoordinator("present-" + round, set).start();
             set.awaitHealthy();
         }
 

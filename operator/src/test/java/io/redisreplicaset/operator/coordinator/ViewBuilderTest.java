@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.resource.Scene;
-import io.redisreplicaset.operator.resource.SceneNode;
+import io.redisreplicaset.operator.resource.ViewFixture;
+import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
@@ -22,19 +22,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ViewBuilderTest {
-    private static final Instant NOW = Scene.NOW;
-    private static final SetRecord RECORD = Scene.atRest().view().record();
+    private static final Instant NOW = ViewFixture.NOW;
+    private static final SetRecord RECORD = ViewFixture.atRest().view().record();
 
-    private final Said said = new Said();
-    private final ViewBuilder view = new ViewBuilder(said);
+    private final FakeAnswers answers = new FakeAnswers();
+    private final ViewBuilder view = new ViewBuilder(answers);
 
     @Test
-    void puts_what_the_runtime_knows_beside_what_the_node_says() {
+    void combines_the_runtime_state_with_the_node_status() {
         RejectedCommand refusal = new RejectedCommand("FOLLOW", 1, "ERR no", NOW);
-        said.says(SceneNode.replica(1));
-        said.refusals.put("cache-1", refusal);
+        answers.reports(ObservedNodeBuilder.replica(1));
+        answers.refusals.put("cache-1", refusal);
 
-        ObservedNode node = look(NOW, process("cache-1", "a", true)).nodes().getFirst();
+        ObservedNode node = observe(NOW, process("cache-1", "a", true)).nodes().getFirst();
 
         assertThat(node)
                 .isEqualTo(new ObservedNode(
@@ -46,15 +46,15 @@ final class ViewBuilderTest {
                         false,
                         "0123456789",
                         Optional.of(NodeRole.REPLICA),
-                        said.status("cache-1"),
+                        answers.status("cache-1"),
                         Optional.of(refusal),
                         Optional.empty()));
     }
 
     @Test
     void remembers_since_when_a_node_is_there_and_ready() {
-        look(NOW, process("cache-1", "a", false));
-        look(NOW.plusSeconds(1), process("cache-1", "a", true));
+        observe(NOW, process("cache-1", "a", false));
+        observe(NOW.plusSeconds(1), process("cache-1", "a", true));
 
         ObservedNode node = only(NOW.plusSeconds(9), process("cache-1", "a", true));
 
@@ -63,9 +63,9 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void a_node_that_was_not_ready_for_one_look_begins_anew() {
-        look(NOW, process("cache-1", "a", true));
-        look(NOW.plusSeconds(1), process("cache-1", "a", false));
+    void one_unready_observation_resets_the_ready_time() {
+        observe(NOW, process("cache-1", "a", true));
+        observe(NOW.plusSeconds(1), process("cache-1", "a", false));
 
         assertThat(only(NOW.plusSeconds(2), process("cache-1", "a", true)).readySince())
                 .contains(NOW.plusSeconds(2));
@@ -75,7 +75,7 @@ final class ViewBuilderTest {
 
     @Test
     void another_process_begins_anew() {
-        look(NOW, process("cache-1", "a", true));
+        observe(NOW, process("cache-1", "a", true));
 
         ObservedNode node = only(NOW.plusSeconds(5), process("cache-1", "b", true));
 
@@ -85,8 +85,8 @@ final class ViewBuilderTest {
 
     @Test
     void a_node_that_was_gone_begins_anew() {
-        look(NOW, process("cache-1", "a", true));
-        look(NOW.plusSeconds(1));
+        observe(NOW, process("cache-1", "a", true));
+        observe(NOW.plusSeconds(1));
 
         assertThat(only(NOW.plusSeconds(2), process("cache-1", "a", true)).seenSince())
                 .isEqualTo(NOW.plusSeconds(2));
@@ -94,10 +94,10 @@ final class ViewBuilderTest {
 
     @Test
     void a_master_whose_process_is_another_one_was_restarted() {
-        said.says(SceneNode.master(0));
+        answers.reports(ObservedNodeBuilder.master(0));
         assertThat(only(NOW, process("cache-0", "a", true)).restarted()).isFalse();
 
-        said.says(SceneNode.joining(0));
+        answers.reports(ObservedNodeBuilder.joining(0));
 
         assertThat(only(NOW.plusSeconds(1), process("cache-0", "b", false)).restarted())
                 .isTrue();
@@ -111,8 +111,8 @@ final class ViewBuilderTest {
 
     @Test
     void an_answer_of_the_process_before_does_not_make_the_new_one_the_master() {
-        said.says(SceneNode.master(0));
-        look(NOW, process("cache-0", "a", true));
+        answers.reports(ObservedNodeBuilder.master(0));
+        observe(NOW, process("cache-0", "a", true));
 
         // The runtime already reports the new process, while the link still has the old one's status.
         assertThat(only(NOW.plusMillis(5), process("cache-0", "b", false)).restarted())
@@ -123,10 +123,10 @@ final class ViewBuilderTest {
 
     @Test
     void a_restarted_master_that_is_seen_again_and_again_keeps_its_times() {
-        said.says(SceneNode.master(0));
-        look(NOW, process("cache-0", "a", true));
-        said.says(SceneNode.joining(0));
-        look(NOW.plusSeconds(1), process("cache-0", "b", true));
+        answers.reports(ObservedNodeBuilder.master(0));
+        observe(NOW, process("cache-0", "a", true));
+        answers.reports(ObservedNodeBuilder.joining(0));
+        observe(NOW.plusSeconds(1), process("cache-0", "b", true));
 
         ObservedNode node = only(NOW.plusSeconds(4), process("cache-0", "b", true));
 
@@ -136,10 +136,10 @@ final class ViewBuilderTest {
 
     @Test
     void a_restarted_process_that_is_master_of_a_later_epoch_is_the_master() {
-        said.says(SceneNode.master(0));
-        look(NOW, process("cache-0", "a", true));
-        said.says(SceneNode.master(0).ofEpoch(2));
-        SetRecord later = RECORD.withMaster(new MasterRecord(SceneNode.master(0).voter(), 2), 1);
+        answers.reports(ObservedNodeBuilder.master(0));
+        observe(NOW, process("cache-0", "a", true));
+        answers.reports(ObservedNodeBuilder.master(0).ofEpoch(2));
+        SetRecord later = RECORD.withMaster(new MasterRecord(ObservedNodeBuilder.master(0).voter(), 2), 1);
 
         assertThat(view.build(List.of(process("cache-0", "b", true)), Optional.empty(), later, NOW.plusSeconds(1))
                         .nodes()
@@ -150,24 +150,24 @@ final class ViewBuilderTest {
 
     @Test
     void a_replica_whose_process_is_another_one_is_no_restarted_master() {
-        said.says(SceneNode.replica(1));
-        look(NOW, process("cache-1", "a", true));
+        answers.reports(ObservedNodeBuilder.replica(1));
+        observe(NOW, process("cache-1", "a", true));
 
         assertThat(only(NOW.plusSeconds(1), process("cache-1", "b", true)).restarted())
                 .isFalse();
     }
 
     @Test
-    void who_never_saw_the_master_cannot_say_that_it_was_restarted() {
-        said.says(SceneNode.joining(0));
+    void a_master_that_was_never_observed_does_not_count_as_restarted() {
+        answers.reports(ObservedNodeBuilder.joining(0));
 
         assertThat(only(NOW, process("cache-0", "b", true)).restarted()).isFalse();
     }
 
     @Test
-    void a_node_that_speaks_of_an_epoch_beyond_reach_is_as_good_as_silent() {
+    void a_node_that_reports_an_impossible_epoch_has_an_unknown_status() {
         // If this epoch were trusted, the next election would exceed it and every other node would reject that.
-        said.says(SceneNode.replica(1).ofEpoch(Long.MAX_VALUE - 1));
+        answers.reports(ObservedNodeBuilder.replica(1).ofEpoch(Long.MAX_VALUE - 1));
 
         assertThat(only(NOW, process("cache-1", "a", true)).status())
                 .isEqualTo(new Observation.Unknown<>(
@@ -175,22 +175,22 @@ final class ViewBuilderTest {
     }
 
     @Test
-    void remembers_since_when_clients_are_led_to_a_node() {
-        assertThat(ledTo("cache-0", NOW)).isEqualTo(new MasterEndpoint("cache-0", NOW));
-        assertThat(ledTo("cache-0", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-0", NOW));
-        assertThat(ledTo("cache-1", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-1", NOW.plusSeconds(9)));
+    void remembers_since_when_clients_are_routed_to_a_node() {
+        assertThat(routedTo("cache-0", NOW)).isEqualTo(new MasterEndpoint("cache-0", NOW));
+        assertThat(routedTo("cache-0", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-0", NOW));
+        assertThat(routedTo("cache-1", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-1", NOW.plusSeconds(9)));
     }
 
-    private MasterEndpoint ledTo(String node, Instant now) {
+    private MasterEndpoint routedTo(String node, Instant now) {
         return view.build(List.of(), Optional.of(node), RECORD, now).endpoint().orElseThrow();
     }
 
-    private ObservedSet look(Instant now, RuntimeNode... nodes) {
+    private ObservedSet observe(Instant now, RuntimeNode... nodes) {
         return view.build(List.of(nodes), Optional.empty(), RECORD, now);
     }
 
     private ObservedNode only(Instant now, RuntimeNode node) {
-        return look(now, node).nodes().getFirst();
+        return observe(now, node).nodes().getFirst();
     }
 
     private static RuntimeNode process(String name, String incarnation, boolean ready) {
@@ -206,11 +206,11 @@ final class ViewBuilderTest {
     }
 
     /// The latest replies of the data nodes.
-    private static final class Said implements ViewBuilder.Answers {
+    private static final class FakeAnswers implements ViewBuilder.Answers {
         final Map<String, Observation<NodeStatus>> facts = new HashMap<>();
         final Map<String, RejectedCommand> refusals = new HashMap<>();
 
-        void says(SceneNode node) {
+        void reports(ObservedNodeBuilder node) {
             facts.put(node.name(), node.observed(NOW).status());
         }
 

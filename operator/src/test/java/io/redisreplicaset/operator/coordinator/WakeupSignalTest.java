@@ -11,54 +11,54 @@ import org.junit.jupiter.api.Test;
 final class WakeupSignalTest {
     private static final Duration LONG = Duration.ofSeconds(20);
 
-    private final WakeupSignal news = new WakeupSignal();
+    private final WakeupSignal signal = new WakeupSignal();
 
     @Test
-    void news_that_came_while_nobody_waited_are_there_at_once() throws InterruptedException {
-        news.wake();
+    void a_signal_sent_before_the_wait_stays_pending() throws InterruptedException {
+        signal.wake();
 
-        assertThat(news.isPending()).isTrue();
-        assertThat(news.await(LONG)).isTrue();
+        assertThat(signal.isPending()).isTrue();
+        assertThat(signal.await(LONG)).isTrue();
     }
 
     @Test
-    void many_at_once_are_one() throws InterruptedException {
-        news.wake();
-        news.wake();
+    void multiple_signals_are_coalesced() throws InterruptedException {
+        signal.wake();
+        signal.wake();
 
-        assertThat(news.await(LONG)).isTrue();
-        assertThat(news.await(Duration.ZERO)).isFalse();
+        assertThat(signal.await(LONG)).isTrue();
+        assertThat(signal.await(Duration.ZERO)).isFalse();
     }
 
     @Test
-    void news_that_were_taken_are_gone() throws InterruptedException {
-        news.wake();
-        news.clear();
+    void clear_discards_a_pending_signal() throws InterruptedException {
+        signal.wake();
+        signal.clear();
 
-        assertThat(news.isPending()).isFalse();
-        assertThat(news.await(Duration.ZERO)).isFalse();
+        assertThat(signal.isPending()).isFalse();
+        assertThat(signal.await(Duration.ZERO)).isFalse();
     }
 
     @Test
-    void who_has_no_patience_left_is_not_kept() throws InterruptedException {
-        assertThat(news.await(Duration.ofMillis(-5))).isFalse();
-        assertThat(news.await(Duration.ofMillis(1))).isFalse();
+    void an_expired_timeout_ends_the_wait() throws InterruptedException {
+        assertThat(signal.await(Duration.ofMillis(-5))).isFalse();
+        assertThat(signal.await(Duration.ofMillis(1))).isFalse();
     }
 
     @Test
-    void who_waits_is_woken() throws InterruptedException {
+    void a_waiting_thread_is_woken() throws InterruptedException {
         CountDownLatch woken = new CountDownLatch(1);
         AtomicBoolean came = new AtomicBoolean();
         Thread waiter = Thread.ofVirtual().start(() -> {
             try {
-                came.set(news.await(LONG));
+                came.set(signal.await(LONG));
             } catch (InterruptedException wanted) {
                 Thread.currentThread().interrupt();
             }
             woken.countDown();
         });
 
-        news.wake();
+        signal.wake();
 
         assertThat(woken.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(came).isTrue();
@@ -66,11 +66,11 @@ final class WakeupSignalTest {
     }
 
     @Test
-    void who_waits_can_be_interrupted() throws InterruptedException {
+    void a_waiting_thread_can_be_interrupted() throws InterruptedException {
         AtomicBoolean wasInterrupted = new AtomicBoolean();
         Thread waiter = Thread.ofVirtual().start(() -> {
             try {
-                boolean _ = news.await(LONG);
+                boolean _ = signal.await(LONG);
             } catch (InterruptedException wanted) {
                 wasInterrupted.set(true);
             }

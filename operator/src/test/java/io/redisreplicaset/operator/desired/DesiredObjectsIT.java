@@ -50,7 +50,7 @@ final class DesiredObjectsIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> takes_every_object_and_comes_to_rest() throws IOException {
+    Stream<DynamicTest> every_object_is_accepted_and_reapplying_it_changes_nothing() throws IOException {
         return SampleObjectsTest.samples()
                 .map(sample -> dynamicTest(sample.getFileName().toString(), () -> {
                     RedisReplicaSet set = SampleObjectsTest.read(sample);

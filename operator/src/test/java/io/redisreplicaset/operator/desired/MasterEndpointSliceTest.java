@@ -55,7 +55,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void leads_to_the_pods_port_for_clients_of_the_master() {
+    void routes_to_the_master_port_of_the_pod() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(slice.getAddressType()).isEqualTo("IPv4");
@@ -71,7 +71,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void leads_to_the_plain_port_of_a_pod_that_has_no_other() {
+    void routes_to_the_redis_port_of_a_pod_without_a_master_port() {
         Pod old = new PodBuilder(pod(1, "10.0.0.1"))
                 .editSpec()
                 .editFirstContainer()
@@ -89,7 +89,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void leads_nowhere_when_the_pod_has_another_address() {
+    void has_no_target_pod_after_the_pod_ip_changes() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(MasterEndpointSlice.targetPod(slice, List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.1"))))
@@ -102,7 +102,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void an_epoch_that_somebody_took_away_is_the_lowest() {
+    void a_missing_epoch_annotation_counts_as_zero() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         slice.getMetadata().setAnnotations(null);
@@ -111,7 +111,7 @@ final class MasterEndpointSliceTest {
     }
 
     @Test
-    void stays_where_somebody_who_knows_of_a_later_epoch_has_led_it() {
+    void a_slice_written_in_a_later_epoch_is_kept() {
         List<Pod> pods = List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.1"));
         EndpointSlice slice = slice(pods.get(1), 7);
 

@@ -81,12 +81,12 @@ final class NodeArgumentsTest {
     }
 
     @Test
-    void a_replica_is_not_kept_waiting_for_its_copy_unless_the_user_says_so() throws ConfigException {
-        Settings unsaid = read(NodeArguments.arguments(SpecYaml.set("cache", "{}"), 0));
-        Settings said = started(SpecYaml.set("cache", "config: {repl-diskless-sync-delay: \"3\"}"));
+    void a_full_sync_is_not_delayed_unless_the_user_configures_it() throws ConfigException {
+        Settings defaults = read(NodeArguments.arguments(SpecYaml.set("cache", "{}"), 0));
+        Settings configured = started(SpecYaml.set("cache", "config: {repl-diskless-sync-delay: \"3\"}"));
 
-        assertThat(unsaid.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isZero();
-        assertThat(said.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isEqualTo(3L);
+        assertThat(defaults.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isZero();
+        assertThat(configured.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isEqualTo(3L);
     }
 
     @Test

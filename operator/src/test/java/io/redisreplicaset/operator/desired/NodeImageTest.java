@@ -14,33 +14,33 @@ final class NodeImageTest {
     private static final String OLD = "node:1";
     private static final String NEW = "node:2";
 
-    private final RedisReplicaSetSpec unsaid = SpecYaml.spec("{}");
+    private final RedisReplicaSetSpec withoutImage = SpecYaml.spec("{}");
     private final RedisReplicaSetSpec named = SpecYaml.spec("image: mine");
     private final RedisReplicaSetStatus runsOld =
             RedisReplicaSetStatus.empty().toBuilder().rootEpoch(1).image(OLD).build();
 
     @Test
     void a_new_set_runs_the_default() {
-        assertThat(NodeImage.of(unsaid, RedisReplicaSetStatus.empty(), NEW)).isEqualTo(NEW);
+        assertThat(NodeImage.of(withoutImage, RedisReplicaSetStatus.empty(), NEW)).isEqualTo(NEW);
     }
 
     @Test
     void a_pod_that_is_made_anew_after_an_upgrade_is_like_the_others() {
-        assertThat(NodeImage.of(unsaid, runsOld, NEW)).isEqualTo(OLD);
+        assertThat(NodeImage.of(withoutImage, runsOld, NEW)).isEqualTo(OLD);
     }
 
     @Test
     void the_new_default_waits_until_nothing_is_wrong_with_the_set() {
-        assertThat(NodeImage.next(unsaid, runsOld, NEW, Phase.RUNNING)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.RUNNING)).isEqualTo(NEW);
         assertThat(EnumSet.complementOf(EnumSet.of(Phase.RUNNING, Phase.UPDATING)))
                 .allSatisfy(phase ->
-                        assertThat(NodeImage.next(unsaid, runsOld, NEW, phase)).isEqualTo(OLD));
+                        assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase)).isEqualTo(OLD));
     }
 
     /// The first pods with the image never became ready, and the operator was then rolled back or fixed.
     @Test
     void an_update_that_stands_still_over_an_image_gets_another_one() {
-        assertThat(NodeImage.next(unsaid, runsOld, NEW, Phase.UPDATING)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.UPDATING)).isEqualTo(NEW);
     }
 
     /// The chart named an image that does not exist, and was then fixed.
@@ -49,8 +49,8 @@ final class NodeImageTest {
         RedisReplicaSetStatus neverBegan =
                 RedisReplicaSetStatus.empty().toBuilder().image(OLD).build();
 
-        assertThat(NodeImage.of(unsaid, neverBegan, NEW)).isEqualTo(NEW);
-        assertThat(NodeImage.next(unsaid, neverBegan, NEW, Phase.CREATING)).isEqualTo(NEW);
+        assertThat(NodeImage.of(withoutImage, neverBegan, NEW)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, neverBegan, NEW, Phase.CREATING)).isEqualTo(NEW);
     }
 
     @Test

@@ -62,7 +62,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void the_command_line_says_who_the_node_is_and_what_the_user_wants() {
+    void the_command_line_has_the_node_identity_and_the_user_settings() {
         assertThat(container("""
             replicas: 3
             durability: Quorum
@@ -166,7 +166,7 @@ final class NodePodsTest {
     }
 
     @Test
-    void data_lives_on_the_claim_with_persistence_and_in_the_pod_without() {
+    void data_is_on_a_pvc_with_persistence_and_in_an_empty_dir_without() {
         assertThat(volume(pod("{}", 1, NodeRole.REPLICA), "data").getEmptyDir()).isNotNull();
         assertThat(volume(pod("persistence: {enabled: true, size: 1Gi}", 1, NodeRole.REPLICA), "data")
                         .getPersistentVolumeClaim()

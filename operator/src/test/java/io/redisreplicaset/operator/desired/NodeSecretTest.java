@@ -45,7 +45,7 @@ final class NodeSecretTest {
     }
 
     @Test
-    void what_steers_the_nodes_is_in_a_secret_of_its_own_whatever_the_user_named() {
+    void the_internal_password_always_has_its_own_secret() {
         RedisReplicaSet named = SpecYaml.set("cache", "auth: {secretRef: {name: mine, key: k}}");
 
         assertThat(NodeSecret.internalReference(named)).isEqualTo(new AuthSpec.SecretRef("cache-internal", "password"));

@@ -18,7 +18,7 @@ final class SetObjectsTest {
     private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
 
     @Test
-    void the_operator_itself_leads_to_the_master_and_the_role_to_the_replicas() {
+    void the_master_service_has_no_selector_and_the_replica_service_selects_by_role() {
         Service master = NodeServices.master(set);
         Service replicas = NodeServices.replicas(set);
 
@@ -57,31 +57,31 @@ final class SetObjectsTest {
     }
 
     @Test
-    void a_set_without_persistence_has_no_claims() {
+    void a_set_without_persistence_has_no_pvcs() {
         assertThat(NodeVolumes.pvc(set, 0)).isEmpty();
     }
 
     @Test
-    void a_retained_claim_outlives_the_set_and_another_goes_with_it() {
-        assertThat(claim("persistence: {enabled: true, size: 1Gi}")
+    void the_set_owns_a_pvc_only_with_reclaim_policy_delete() {
+        assertThat(dataPvc("persistence: {enabled: true, size: 1Gi}")
                         .getMetadata()
                         .getOwnerReferences())
                 .isEmpty();
-        assertThat(claim("persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}")
+        assertThat(dataPvc("persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}")
                         .getMetadata()
                         .getOwnerReferences())
                 .hasSize(1);
     }
 
     @Test
-    void a_claim_asks_for_the_size_and_class_of_the_spec() {
-        PersistentVolumeClaim claim = claim("persistence: {enabled: true, size: 5Gi, storageClassName: fast}");
+    void a_pvc_requests_the_size_and_class_of_the_spec() {
+        PersistentVolumeClaim dataPvc = dataPvc("persistence: {enabled: true, size: 5Gi, storageClassName: fast}");
 
-        assertThat(claim.getMetadata().getName()).isEqualTo("data-cache-2");
-        assertThat(claim.getSpec().getStorageClassName()).isEqualTo("fast");
-        assertThat(claim.getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
-        assertThat(claim.getSpec().getResources().getRequests().get("storage")).hasToString("5Gi");
-        assertThat(claim("persistence: {enabled: true, size: 5Gi}").getSpec().getStorageClassName())
+        assertThat(dataPvc.getMetadata().getName()).isEqualTo("data-cache-2");
+        assertThat(dataPvc.getSpec().getStorageClassName()).isEqualTo("fast");
+        assertThat(dataPvc.getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
+        assertThat(dataPvc.getSpec().getResources().getRequests().get("storage")).hasToString("5Gi");
+        assertThat(dataPvc("persistence: {enabled: true, size: 5Gi}").getSpec().getStorageClassName())
                 .isNull();
     }
 
@@ -124,7 +124,7 @@ final class SetObjectsTest {
         assertThat(Labels.selectorText("cache")).isEqualTo("redisreplicaset.io/set=cache");
     }
 
-    private static PersistentVolumeClaim claim(String spec) {
+    private static PersistentVolumeClaim dataPvc(String spec) {
         return NodeVolumes.pvc(SpecYaml.set("cache", spec), 2).orElseThrow();
     }
 }

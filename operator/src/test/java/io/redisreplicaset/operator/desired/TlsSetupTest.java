@@ -93,7 +93,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void applications_are_told_only_what_every_pod_takes() {
+    void applications_are_offered_only_a_mode_that_every_pod_accepts() {
         assertThat(in(REQUIRED).isOfferedBy(pods(NO, ALLOWED))).isFalse();
         assertThat(in(REQUIRED).isOfferedBy(pods(ALLOWED, PREFERRED))).isTrue();
         assertThat(TlsSetup.PLAIN.isOfferedBy(pods(REQUIRED, PREFERRED))).isTrue();
@@ -101,7 +101,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void a_pod_tells_its_setup_and_each_setup_is_a_revision() {
+    void the_setup_can_be_read_from_a_pod_and_each_setup_has_its_own_revision() {
         List<TlsSetup> all = Stream.of(TlsMode.values())
                 .flatMap(mode -> Stream.of(ClientAuth.values()).map(auth -> new TlsSetup(mode, auth)))
                 .distinct()
@@ -113,7 +113,7 @@ final class TlsSetupTest {
     }
 
     @Test
-    void until_the_way_begins_a_pod_is_that_of_a_set_without_tls() {
+    void before_the_tls_migration_a_pod_equals_that_of_a_set_without_tls() {
         assertThat(pod(TlsSetup.PLAIN))
                 .isEqualTo(SampleObjectsTest.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.MASTER, "image"));
     }
@@ -127,12 +127,12 @@ final class TlsSetupTest {
 
     @Test
     void the_certificate_and_the_connection_secret_name_the_same_host() {
-        Map<String, String> told =
+        Map<String, String> published =
                 TlsSecret.files(ConnectionSecret.of(SET, "secret", Optional.of("the CA"), Optional.empty()));
 
-        assertThat(told).containsEntry("ca.crt", "the CA").containsEntry("ssl", "true");
-        assertThat(told.get("uri")).startsWith("rediss://default:secret@");
+        assertThat(published).containsEntry("ca.crt", "the CA").containsEntry("ssl", "true");
+        assertThat(published.get("uri")).startsWith("rediss://default:secret@");
         assertThat(TlsSecret.dnsNames(SET, TlsSpec.DEFAULT))
-                .contains(told.get("host"), "cache-ro", Names.host(SET, 0).replace("cache-0", "*"));
+                .contains(published.get("host"), "cache-ro", Names.host(SET, 0).replace("cache-0", "*"));
     }
 }

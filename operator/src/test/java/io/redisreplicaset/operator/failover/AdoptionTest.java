@@ -7,9 +7,9 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /// The roles that data nodes report are authoritative, so a stale record is corrected to match them.
 final class AdoptionTest {
     /// Node 1 is master of epoch 4, but the record is still at epoch 1.
-    private static SetSketch behind() {
-        return SetSketch.running(3).with(1, node -> {
+    private static SetFixture behind() {
+        return SetFixture.running(3).with(1, node -> {
             node.role = NodeRole.MASTER;
             node.epoch = 4;
             node.promisedEpoch = 4;
@@ -41,8 +41,8 @@ final class AdoptionTest {
     }
 
     @Test
-    void a_record_that_was_lost_is_made_again_from_what_the_master_was_told() {
-        SetSketch set = behind();
+    void a_lost_record_is_rebuilt_from_the_status_of_the_master() {
+        SetFixture set = behind();
         set.record = SetRecord.initial("v1");
 
         SetRecord saved = StepUnderTest.of(set).requireSaved();
@@ -53,8 +53,8 @@ final class AdoptionTest {
 
     /// The previous voters are unknown, and the new voters decide alone only once their marker is committed.
     @Test
-    void voters_that_have_committed_nothing_yet_are_not_taken_for_settled() {
-        SetSketch set = behind().with(1, node -> node.committedEpoch = 1);
+    void voters_whose_marker_is_not_committed_stay_unfinished() {
+        SetFixture set = behind().with(1, node -> node.committedEpoch = 1);
 
         SetRecord saved = StepUnderTest.of(set).requireSaved();
 
@@ -64,8 +64,8 @@ final class AdoptionTest {
     }
 
     @Test
-    void voters_are_found_by_what_the_master_hears_where_they_do_not_answer() {
-        SetSketch set = behind().with(2, NodeSketch::silent);
+    void unreachable_voters_are_identified_from_the_peers_of_the_master() {
+        SetFixture set = behind().with(2, NodeFixture::silent);
 
         assertThat(StepUnderTest.of(set).requireSaved().config().contains("disk-2"))
                 .isTrue();
@@ -73,8 +73,8 @@ final class AdoptionTest {
 
     /// The voter's disk may be permanently lost, which must not block adopting a master that is serving.
     @Test
-    void a_voter_that_nobody_can_name_is_known_by_its_disk() {
-        SetSketch set = behind().with(1, node -> node.voters = List.of("disk-0", "disk-1", "disk-9"));
+    void a_voter_without_a_known_name_is_identified_by_its_disk() {
+        SetFixture set = behind().with(1, node -> node.voters = List.of("disk-0", "disk-1", "disk-9"));
 
         assertThat(StepUnderTest.of(set).requireSaved().config().voters())
                 .containsExactly(set.voter(0), set.voter(1), Voter.unnamed("disk-9"));
@@ -82,7 +82,7 @@ final class AdoptionTest {
 
     @Test
     void the_target_of_the_record_itself_is_adopted_with_the_voters_of_the_record() {
-        SetSketch set = behind();
+        SetFixture set = behind();
         set.record(record -> record.withTarget(
                         set.attempt(4, FailoverKind.FAILOVER, FailoverStage.FENCING)
                                 .promoting(set.voter(1), set.groupOf(0, 1)),
@@ -98,7 +98,7 @@ final class AdoptionTest {
 
     @Test
     void a_master_of_an_epoch_before_a_later_target_is_not_adopted() {
-        SetSketch set = behind();
+        SetFixture set = behind();
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 6), 1));
         set.node(0).epoch = 6;
         set.node(0).promisedEpoch = 6;
@@ -108,7 +108,7 @@ final class AdoptionTest {
 
     @Test
     void an_old_status_is_not_enough() {
-        SetSketch set = behind().with(1, node -> node.askedAt = SetSketch.NOW.minusSeconds(10));
+        SetFixture set = behind().with(1, node -> node.askedAt = SetFixture.NOW.minusSeconds(10));
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }

@@ -10,16 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /// Tests which elections the `allow-data-loss` annotation permits, and for which epochs.
 final class AllowDataLossTest {
     @Test
-    void the_users_word_lets_less_than_enough_elect_under_new_voters() {
-        SetSketch set = twoPromised().with(2, NodeSketch::silent);
+    void approval_allows_an_election_without_a_quorum_under_new_voters() {
+        SetFixture set = twoPromised().with(2, NodeFixture::silent);
         set.allowDataLoss = OptionalLong.of(1);
 
         ElectionResult result = failover(set);
@@ -30,8 +30,8 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void the_users_word_is_good_for_the_epochs_since_the_last_target_only() {
-        SetSketch set = twoPromised().with(2, NodeSketch::silent);
+    void approval_is_valid_only_for_the_epochs_since_the_last_target() {
+        SetFixture set = twoPromised().with(2, NodeFixture::silent);
         set.record(record -> record.withMaster(new MasterRecord(set.voter(0), 5), 1));
 
         set.allowDataLoss = OptionalLong.of(4);
@@ -43,8 +43,8 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void the_users_word_prefers_the_sets_own_lineage() {
-        SetSketch set = twoPromised().with(0, node -> node.onNewDisk().promised(EPOCH));
+    void an_approved_election_prefers_the_sets_own_lineage() {
+        SetFixture set = twoPromised().with(0, node -> node.onNewDisk().promised(EPOCH));
         set.node(1).intact = false;
         set.node(2).intact = false;
         set.node(2).holds(9, 900);
@@ -55,8 +55,8 @@ final class AllowDataLossTest {
     }
 
     @Test
-    void the_users_word_is_not_needed_where_there_is_enough() {
-        SetSketch set = twoPromised();
+    void approval_is_not_used_if_there_is_a_quorum() {
+        SetFixture set = twoPromised();
         set.allowDataLoss = OptionalLong.of(1);
 
         assertThat(won(failover(set)).votersBefore()).isEqualTo(VotersBefore.ARE_ASKED);

@@ -14,8 +14,8 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /// Tests elections in a set that has never had a master.
 final class BootstrapElectionTest {
-    private static SetSketch allPromisedFirst(int nodes) {
-        SetSketch set = SetSketch.justMade(nodes);
+    private static SetFixture allPromisedFirst(int nodes) {
+        SetFixture set = SetFixture.newlyCreated(nodes);
         for (int i = 0; i < nodes; i++) {
             set.node(i).promised(EPOCH);
         }
@@ -35,12 +35,12 @@ final class BootstrapElectionTest {
 
     @Test
     void a_first_start_without_one_data_node_explains_its_high_epoch() {
-        SetSketch set = SetSketch.justMade(3).with(2, node -> node.refusesToRun("no such value"));
+        SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.crashLooping("no such value"));
         for (int ordinal : List.of(0, 1)) {
             set.node(ordinal).seenSince = set.now.minus(Deadlines.BOOTSTRAP_TIMEOUT);
         }
         StepUnderTest step = StepUnderTest.of(
-                set, CoordinatorState.fresh(SetSketch.COORDINATOR, set.now.minus(Deadlines.BOOTSTRAP_TIMEOUT)));
+                set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now.minus(Deadlines.BOOTSTRAP_TIMEOUT)));
 
         assertThat(step.requireSaved().epoch()).isEqualTo(1_001);
         assertThat(step.events()).extracting(Reason::word).containsExactly("EpochsSkipped");
@@ -57,7 +57,7 @@ final class BootstrapElectionTest {
 
     @Test
     void a_restored_set_never_begins_without_the_node_that_has_the_backup() {
-        SetSketch set = SetSketch.justMade(3).with(0, NodeSketch::silent);
+        SetFixture set = SetFixture.newlyCreated(3).with(0, NodeFixture::silent);
         set.isRestored = true;
         set.allowDataLoss = OptionalLong.of(0);
 
@@ -68,8 +68,8 @@ final class BootstrapElectionTest {
     }
 
     @Test
-    void a_restored_set_that_loses_its_first_master_before_any_copy_waits_for_a_person() {
-        SetSketch set = SetSketch.running(3).async().with(0, NodeSketch::onNewDisk);
+    void a_restored_set_that_loses_its_first_master_before_any_full_sync_needs_approval() {
+        SetFixture set = SetFixture.running(3).async().with(0, NodeFixture::onNewDisk);
         for (int i = 0; i < 3; i++) {
             set.node(i).holds(0, 0).empty = true;
             set.node(i).rootEpoch = 0;
@@ -85,7 +85,7 @@ final class BootstrapElectionTest {
 
     @Test
     void inherited_volumes_without_data_need_the_users_approval() {
-        SetSketch set = allPromisedFirst(3);
+        SetFixture set = allPromisedFirst(3);
         set.volumes = StorageKind.INHERITED_VOLUMES;
         assertThat(lacking(result(set, FailoverKind.BOOTSTRAP)).isRisk()).isTrue();
 
@@ -96,15 +96,15 @@ final class BootstrapElectionTest {
 
     @Test
     void a_node_that_brings_data_seeds_it() {
-        SetSketch set = allPromisedFirst(3).with(2, node -> node.holds(1, 50));
+        SetFixture set = allPromisedFirst(3).with(2, node -> node.holds(1, 50));
 
         assertThat(winner(result(set, FailoverKind.BOOTSTRAP))).isEqualTo("cache-2");
         assertThat(won(result(set, FailoverKind.BOOTSTRAP)).rootEpoch()).isEqualTo(1);
     }
 
     @Test
-    void data_of_two_beginnings_needs_the_users_word() {
-        SetSketch set = allPromisedFirst(3).with(1, node -> node.holds(1, 50)).with(2, node -> node.holds(1, 50));
+    void data_of_two_lineages_needs_approval() {
+        SetFixture set = allPromisedFirst(3).with(1, node -> node.holds(1, 50)).with(2, node -> node.holds(1, 50));
         set.node(2).rootEpoch = 7;
         assertThat(lacking(result(set, FailoverKind.BOOTSTRAP)).isRisk()).isTrue();
 
@@ -115,7 +115,7 @@ final class BootstrapElectionTest {
 
     @Test
     void a_first_start_waits_for_all_nodes_and_after_a_while_for_a_majority() {
-        SetSketch set = SetSketch.justMade(3).with(2, NodeSketch::silent);
+        SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
         Election patient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
         Election impatient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true);
 
@@ -127,7 +127,7 @@ final class BootstrapElectionTest {
 
     @Test
     void a_first_start_elects_although_every_priority_is_0() {
-        SetSketch set = allPromisedFirst(2).with(0, node -> node.priority = 0).with(1, node -> node.priority = 0);
+        SetFixture set = allPromisedFirst(2).with(0, node -> node.priority = 0).with(1, node -> node.priority = 0);
 
         assertThat(winner(result(set, FailoverKind.BOOTSTRAP))).isEqualTo("cache-0");
     }
@@ -135,7 +135,7 @@ final class BootstrapElectionTest {
     /// The user fixes the configuration just as the other nodes bootstrap without the failing one.
     @Test
     void goes_on_although_a_node_waits_to_be_made_anew() {
-        SetSketch set = SetSketch.justMade(3).with(2, node -> node.refusesToRun("no such value"));
+        SetFixture set = SetFixture.newlyCreated(3).with(2, node -> node.crashLooping("no such value"));
         set.revision = "r2";
         set.record(record ->
                 record.withAttempt(Optional.of(set.attempt(1, FailoverKind.BOOTSTRAP, FailoverStage.FENCING))));

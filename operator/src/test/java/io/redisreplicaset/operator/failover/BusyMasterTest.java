@@ -14,9 +14,9 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Activity.Work;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +27,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// A master in a long command. The detection timeout is 2 s, and the busy timeout 30 s.
 final class BusyMasterTest {
-    private static SetSketch busyFor(Work work, long millis) {
-        return SetSketch.running(3).with(0, node -> node.busy(work, millis));
+    private static SetFixture busyFor(Work work, long millis) {
+        return SetFixture.running(3).with(0, node -> node.busy(work, millis));
     }
 
     /// Makes the master's readiness probe fail and its replicas' links go down.
-    private static SetSketch withSymptoms(SetSketch set) {
+    private static SetFixture withSymptoms(SetFixture set) {
         set.node(0).readySince = Optional.empty();
         for (int replica : new int[] {1, 2}) {
             set.node(replica).linkStatus = LinkStatus.DOWN;
@@ -49,9 +49,9 @@ final class BusyMasterTest {
     void keeps_its_role_and_the_set_is_degraded() {
         StepUnderTest step = StepUnderTest.of(withSymptoms(busyFor(Work.COMMAND, 29_999)));
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.step().phase()).isEqualTo(Phase.DEGRADED);
-        assertThat(step.wakesAt()).isEqualTo(SetSketch.NOW.plusMillis(500));
+        assertThat(step.wakesAt()).isEqualTo(SetFixture.NOW.plusMillis(500));
     }
 
     @Test
@@ -59,12 +59,12 @@ final class BusyMasterTest {
         StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 1_999));
 
         assertThat(step.step().phase()).isEqualTo(Phase.RUNNING);
-        assertThat(step.wakesAt()).isEqualTo(SetSketch.NOW.plusMillis(500));
+        assertThat(step.wakesAt()).isEqualTo(SetFixture.NOW.plusMillis(500));
     }
 
     @Test
     void gets_twice_the_detection_timeout_to_recover_when_the_command_ends() {
-        SetSketch set = withSymptoms(busyFor(Work.COMMAND, 25_000));
+        SetFixture set = withSymptoms(busyFor(Work.COMMAND, 25_000));
         CoordinatorState memory = StepUnderTest.of(set).step().memory();
         set.node(0).activity = Activity.IDLE;
 
@@ -77,11 +77,11 @@ final class BusyMasterTest {
 
     @Test
     void is_replaced_at_once_if_it_dies_meanwhile() {
-        SetSketch set = busyFor(Work.COMMAND, 5_000);
+        SetFixture set = busyFor(Work.COMMAND, 5_000);
         CoordinatorState memory = StepUnderTest.of(set).step().memory();
         set.node(0).silent();
-        set.node(1).hears(0, false, 100);
-        set.node(2).hears(0, false, 100);
+        set.node(1).reportsPeer(0, false, 100);
+        set.node(2).reportsPeer(0, false, 100);
 
         assertThat(begun(StepUnderTest.of(set, memory))).contains(FailoverKind.FAILOVER);
     }
@@ -89,9 +89,9 @@ final class BusyMasterTest {
     /// Both replicas are applying the long command that the master has just finished.
     @Test
     void busy_replicas_do_not_vote_against_a_master_that_answers() {
-        SetSketch set = SetSketch.running(3)
-                .with(1, node -> node.busy(Work.WRITING_SCRIPT, 6_000).hears(0, true, 6_000))
-                .with(2, node -> node.busy(Work.WRITING_SCRIPT, 6_000).hears(0, true, 6_000));
+        SetFixture set = SetFixture.running(3)
+                .with(1, node -> node.busy(Work.WRITING_SCRIPT, 6_000).reportsPeer(0, true, 6_000))
+                .with(2, node -> node.busy(Work.WRITING_SCRIPT, 6_000).reportsPeer(0, true, 6_000));
 
         assertThat(begun(StepUnderTest.of(set))).isEmpty();
     }
@@ -117,26 +117,26 @@ final class BusyMasterTest {
 
     @Test
     void is_not_replaced_where_failover_is_disabled() {
-        SetSketch set = busyFor(Work.WRITING_SCRIPT, 60_000);
+        SetFixture set = busyFor(Work.WRITING_SCRIPT, 60_000);
         set.failoverEnabled = false;
 
         StepUnderTest step = StepUnderTest.of(set);
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.step().phaseReason()).endsWith("failover is disabled");
     }
 
     @Test
     void is_not_fenced_where_the_election_needs_a_promise_that_it_cannot_give() {
-        StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 60_000).with(2, NodeSketch::silent));
+        StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 60_000).with(2, NodeFixture::silent));
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.step().phaseReason()).endsWith("cache-0 cannot vote until its command finishes");
     }
 
     @Test
     void loses_the_election_although_it_holds_the_most() {
-        SetSketch set = twoPromised().with(0, node -> {
+        SetFixture set = twoPromised().with(0, node -> {
             node.answers = true;
             node.holds(1, 500).promised(EPOCH).busy(Work.WRITING_SCRIPT, 30_000);
         });
@@ -146,14 +146,14 @@ final class BusyMasterTest {
 
     @Test
     void no_planned_change_begins_during_its_command() {
-        SetSketch asked = busyFor(Work.KILLABLE_SCRIPT, 100);
+        SetFixture asked = busyFor(Work.KILLABLE_SCRIPT, 100);
         asked.switchoverTo = Optional.of("cache-1");
-        SetSketch fenced = busyFor(Work.KILLABLE_SCRIPT, 100);
+        SetFixture fenced = busyFor(Work.KILLABLE_SCRIPT, 100);
         fenced.fenced = Set.of("cache-0");
-        SetSketch grown = busyFor(Work.KILLABLE_SCRIPT, 100).learner(3);
+        SetFixture grown = busyFor(Work.KILLABLE_SCRIPT, 100).learner(3);
         grown.replicas = 4;
 
-        for (SetSketch set : List.of(asked, fenced, grown)) {
+        for (SetFixture set : List.of(asked, fenced, grown)) {
             StepUnderTest step = StepUnderTest.of(set);
             assertThat(begun(step)).isEmpty();
             assertThat(step.step().phaseReason()).endsWith("waits: the master is in a long command");
@@ -162,23 +162,23 @@ final class BusyMasterTest {
 
     @Test
     void a_rolling_update_and_a_hibernation_delete_no_pod_meanwhile() {
-        SetSketch updating = busyFor(Work.COMMAND, 5_000).record(record -> record.withUpdatingTo(Optional.of("r2")));
+        SetFixture updating = busyFor(Work.COMMAND, 5_000).record(record -> record.withUpdatingTo(Optional.of("r2")));
         updating.revision = "r2";
-        SetSketch sleepy = busyFor(Work.COMMAND, 5_000);
+        SetFixture sleepy = busyFor(Work.COMMAND, 5_000);
         sleepy.hibernated = true;
 
-        assertThat(StepUnderTest.of(updating).deeds()).isEmpty();
-        assertThat(StepUnderTest.of(sleepy).deeds()).isEmpty();
+        assertThat(StepUnderTest.of(updating).effects()).isEmpty();
+        assertThat(StepUnderTest.of(sleepy).effects()).isEmpty();
     }
 
     @Test
     void a_planned_change_under_way_does_not_fence_it() {
         for (FailoverKind kind : List.of(FailoverKind.SWITCHOVER, FailoverKind.VOTERS)) {
-            SetSketch set = busyFor(Work.KILLABLE_SCRIPT, 2_500).with(0, node -> node.paused = true);
+            SetFixture set = busyFor(Work.KILLABLE_SCRIPT, 2_500).with(0, node -> node.paused = true);
             boolean isSwitchover = kind == FailoverKind.SWITCHOVER;
             Attempt attempt = new Attempt(
                     EPOCH,
-                    SetSketch.COORDINATOR,
+                    SetFixture.COORDINATOR,
                     kind,
                     isSwitchover ? FailoverStage.PAUSING : FailoverStage.FENCING,
                     Optional.of(set.voter(0)),

@@ -19,10 +19,10 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Activity;
 import io.redisreplicaset.operator.topology.model.Activity.Work;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.plan.ObservedChanges;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 
 /// Replicas that are busy or stalled: in elections, in the topology, in the status, and their restart.
 final class BusyReplicaTest {
-    private static SetSketch stuck(int voters, int ordinal) {
-        return SetSketch.running(voters).with(ordinal, node -> node.busy(Work.COMMAND, 34_000));
+    private static SetFixture stuck(int voters, int ordinal) {
+        return SetFixture.running(voters).with(ordinal, node -> node.busy(Work.COMMAND, 34_000));
     }
 
-    private static List<String> restarted(SetSketch set) {
+    private static List<String> restarted(SetFixture set) {
         return StepUnderTest.of(set).all(Action.DeleteNode.class).stream()
                 .map(Action.DeleteNode::node)
                 .toList();
@@ -60,7 +60,7 @@ final class BusyReplicaTest {
 
     @Test
     void a_busy_one_that_alone_holds_the_most_is_waited_for() {
-        SetSketch set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 9_000));
+        SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 9_000));
         set.allowDataLoss = OptionalLong.of(1);
 
         assertThat(lacking(failover(set)))
@@ -72,7 +72,7 @@ final class BusyReplicaTest {
 
     @Test
     void past_the_busy_timeout_async_goes_on_without_it_and_quorum_asks() {
-        SetSketch set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 30_000));
+        SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).busy(Work.WRITING_SCRIPT, 30_000));
         assertThat(lacking(failover(set)).isRisk()).isTrue();
 
         set.allowDataLoss = OptionalLong.of(1);
@@ -84,17 +84,17 @@ final class BusyReplicaTest {
 
     @Test
     void a_script_that_the_fence_kills_does_not_delay_the_failover() {
-        SetSketch set = SetSketch.running(3)
-                .with(0, NodeSketch::silent)
-                .with(1, node -> node.hears(0, false, 100))
-                .with(2, node -> node.hears(0, false, 100).holds(1, 101).busy(Work.KILLABLE_SCRIPT, 9_000));
+        SetFixture set = SetFixture.running(3)
+                .with(0, NodeFixture::silent)
+                .with(1, node -> node.reportsPeer(0, false, 100))
+                .with(2, node -> node.reportsPeer(0, false, 100).holds(1, 101).busy(Work.KILLABLE_SCRIPT, 9_000));
 
         assertThat(StepUnderTest.of(set).events()).contains(Reason.FAILOVER_STARTED);
     }
 
     @Test
     void a_promotion_that_a_short_script_refuses_is_repeated() {
-        SetSketch set = twoPromised();
+        SetFixture set = twoPromised();
         Attempt attempt = set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING)
                 .promoting(set.voter(1), set.groupOf(0, 1, 2));
         set.record(record -> record.withAttempt(Optional.of(attempt)).withTarget(attempt, 1));
@@ -110,28 +110,28 @@ final class BusyReplicaTest {
     @Test
     void is_no_relay_and_leaves_the_read_service() {
         for (Activity activity : List.of(Activity.busy(Work.COMMAND, 2_000), Activity.stalled(2_000, ""))) {
-            SetSketch set = SetSketch.running(3).chain().with(2, node -> node.asReplicaIn(1, 1));
+            SetFixture set = SetFixture.running(3).chain().with(2, node -> node.asReplicaIn(1, 1));
             set.node(1).activity = activity;
 
-            assertThat(StepUnderTest.of(set).deeds())
+            assertThat(StepUnderTest.of(set).effects())
                     .containsExactly(
-                            new Action.Follow("cache-2", 1, "cache-0", SetSketch.address(0)),
+                            new Action.Follow("cache-2", 1, "cache-0", SetFixture.address(0)),
                             new Action.Label("cache-1", NodeRole.JOINING));
         }
     }
 
     @Test
     void is_not_stalled_for_the_time_that_its_master_is_busy() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.busy(Work.COMMAND, 9_000))
                 .with(1, node -> node.stalled(9_100));
 
-        assertThat(StepUnderTest.of(set).deeds()).isEmpty();
+        assertThat(StepUnderTest.of(set).effects()).isEmpty();
     }
 
     @Test
     void the_status_and_the_events_name_each_of_them() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.busy(Work.KILLABLE_SCRIPT, 2_000))
                 .with(1, node -> node.stalled(9_000));
 
@@ -162,9 +162,9 @@ final class BusyReplicaTest {
     @Test
     void is_not_restarted_unless_a_majority_of_intact_voters_remains() {
         assertThat(restarted(stuck(3, 1).with(2, node -> node.intact = false))).isEmpty();
-        assertThat(restarted(stuck(3, 1).with(2, NodeSketch::silent))).isEmpty();
+        assertThat(restarted(stuck(3, 1).with(2, NodeFixture::silent))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(2, node -> node.deleting = true))).isEmpty();
-        assertThat(restarted(stuck(5, 1).with(0, NodeSketch::silent))).isEmpty();
+        assertThat(restarted(stuck(5, 1).with(0, NodeFixture::silent))).isEmpty();
         assertThat(restarted(stuck(3, 1).with(0, node -> node.busy(Work.COMMAND, 2_000))))
                 .isEmpty();
         assertThat(restarted(stuck(1, 0).async())).isEmpty();
@@ -172,7 +172,7 @@ final class BusyReplicaTest {
 
     @Test
     void of_two_only_one_is_restarted_at_a_time() {
-        SetSketch set = stuck(5, 1).with(2, node -> node.busy(Work.COMMAND, 90_000));
+        SetFixture set = stuck(5, 1).with(2, node -> node.busy(Work.COMMAND, 90_000));
         assertThat(restarted(set)).containsExactly("cache-1");
 
         set.node(1).deleting = true;
@@ -181,7 +181,7 @@ final class BusyReplicaTest {
 
     @Test
     void is_not_restarted_during_a_full_sync_or_an_inspection() {
-        SetSketch inspected = stuck(3, 1);
+        SetFixture inspected = stuck(3, 1);
         inspected.fenced = Set.of("cache-1");
 
         assertThat(restarted(inspected)).isEmpty();

@@ -3,14 +3,14 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class CandidateOrderTest {
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
 
     private String best(Optional<Voter> preferred) {
         return IntStream.range(0, 3)
@@ -48,7 +48,7 @@ final class CandidateOrderTest {
     }
 
     @Test
-    void who_holds_more_before_who_was_meant() {
+    void a_higher_offset_beats_the_preferred_target() {
         set.node(2).holds(1, 101);
 
         assertThat(best(Optional.of(set.voter(1)))).isEqualTo("cache-2");

@@ -13,7 +13,7 @@ import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 final class CompletionTest {
     private static final long EPOCH = 2;
 
-    private static SetSketch promoted(FailoverKind kind, String coordinator, int target) {
-        SetSketch set = SetSketch.running(3);
+    private static SetFixture promoted(FailoverKind kind, String coordinator, int target) {
+        SetFixture set = SetFixture.running(3);
         Attempt bare =
                 set.attempt(EPOCH, kind, FailoverStage.FENCING).promoting(set.voter(target), set.record.config());
         Attempt open = new Attempt(
@@ -46,8 +46,8 @@ final class CompletionTest {
         return set.later(Duration.ofMillis(40));
     }
 
-    private static SetSketch promoted(FailoverKind kind) {
-        return promoted(kind, SetSketch.COORDINATOR, 1);
+    private static SetFixture promoted(FailoverKind kind) {
+        return promoted(kind, SetFixture.COORDINATOR, 1);
     }
 
     @Test
@@ -72,8 +72,8 @@ final class CompletionTest {
     void the_others_follow_at_the_same_time() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).all(Action.Follow.class))
                 .containsExactly(
-                        new Action.Follow("cache-0", EPOCH, "cache-1", SetSketch.address(1)),
-                        new Action.Follow("cache-2", EPOCH, "cache-1", SetSketch.address(1)));
+                        new Action.Follow("cache-0", EPOCH, "cache-1", SetFixture.address(1)),
+                        new Action.Follow("cache-2", EPOCH, "cache-1", SetFixture.address(1)));
     }
 
     @Test
@@ -84,25 +84,25 @@ final class CompletionTest {
     }
 
     @Test
-    void who_finishes_for_another_leads_the_clients_as_well() {
-        SetSketch set = promoted(FailoverKind.FAILOVER, "operator/0", 1).clientsLedTo("cache-0", Duration.ofHours(1));
+    void a_coordinator_that_completes_a_foreign_attempt_also_routes_the_clients() {
+        SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1).clientsRoutedTo("cache-0", Duration.ofHours(1));
 
         assertThat(StepUnderTest.of(set).all(Action.RouteClients.class))
                 .containsExactly(new Action.RouteClients("cache-1", EPOCH));
     }
 
     @Test
-    void tells_how_long_it_took_from_the_last_sign_of_life() {
+    void reports_the_duration_since_the_master_was_last_seen() {
         SetRecord saved = StepUnderTest.of(promoted(FailoverKind.FAILOVER)).requireSaved();
 
         assertThat(saved.lastFailover())
                 .contains(new LastFailover(
-                        Optional.of("cache-0"), "cache-1", "a test", 700, 740, SetSketch.NOW.plusMillis(40)));
+                        Optional.of("cache-0"), "cache-1", "a test", 700, 740, SetFixture.NOW.plusMillis(40)));
     }
 
     @Test
-    void who_finishes_for_another_does_not_subtract_the_clocks_from_one_another() {
-        SetSketch set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
+    void completing_a_foreign_attempt_does_not_mix_the_clocks_of_two_coordinators() {
+        SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
         set.node(1).timing = new NodeStatus.Timing(1, 9_000, 1_000);
         set.node(2).timing = new NodeStatus.Timing(EPOCH, 10, -1);
 
@@ -112,7 +112,7 @@ final class CompletionTest {
 
     @Test
     void without_a_witness_the_total_of_a_foreign_attempt_is_unknown() {
-        SetSketch set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
+        SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1);
         set.node(1).timing = NodeStatus.Timing.NONE;
         set.node(2).timing = NodeStatus.Timing.NONE;
 
@@ -123,19 +123,19 @@ final class CompletionTest {
 
     @Test
     void an_api_server_outage_after_the_promotion_is_no_part_of_the_total() {
-        SetSketch set = promoted(FailoverKind.FAILOVER).later(Duration.ofSeconds(30));
+        SetFixture set = promoted(FailoverKind.FAILOVER).later(Duration.ofSeconds(30));
         set.node(1).askedAt = set.now;
         set.node(1).timing = new NodeStatus.Timing(1, 30_740, 30_000);
 
         assertThat(totalMillis(set)).isEqualTo(740);
     }
 
-    private static long totalMillis(SetSketch set) {
+    private static long totalMillis(SetFixture set) {
         return StepUnderTest.of(set).requireSaved().lastFailover().orElseThrow().totalMillis();
     }
 
     @Test
-    void each_kind_tells_its_own_end() {
+    void each_kind_emits_its_own_completion_event() {
         assertThat(StepUnderTest.of(promoted(FailoverKind.FAILOVER)).events())
                 .contains(Reason.FAILOVER_COMPLETED)
                 .doesNotContain(Reason.SWITCHOVER_COMPLETED);
@@ -145,14 +145,14 @@ final class CompletionTest {
 
     @Test
     void a_switchover_that_ends_where_it_began_has_failed() {
-        assertThat(StepUnderTest.of(promoted(FailoverKind.SWITCHOVER, SetSketch.COORDINATOR, 0))
+        assertThat(StepUnderTest.of(promoted(FailoverKind.SWITCHOVER, SetFixture.COORDINATOR, 0))
                         .events())
                 .contains(Reason.SWITCHOVER_FAILED);
     }
 
     @Test
     void a_change_of_voters_is_no_failover() {
-        StepUnderTest step = StepUnderTest.of(promoted(FailoverKind.VOTERS, SetSketch.COORDINATOR, 0));
+        StepUnderTest step = StepUnderTest.of(promoted(FailoverKind.VOTERS, SetFixture.COORDINATOR, 0));
 
         assertThat(step.requireSaved().failovers()).isZero();
         assertThat(step.requireSaved().lastFailover()).isEmpty();
@@ -168,9 +168,9 @@ final class CompletionTest {
     }
 
     @Test
-    void a_success_ends_the_waiting_after_failures() {
-        SetSketch set = promoted(FailoverKind.FAILOVER);
-        CoordinatorState failed = StepUnderTest.watching(set).afterFailure(SetSketch.NOW);
+    void a_success_resets_the_backoff() {
+        SetFixture set = promoted(FailoverKind.FAILOVER);
+        CoordinatorState failed = StepUnderTest.watching(set).afterFailure(SetFixture.NOW);
 
         assertThat(StepUnderTest.of(set, failed).step().memory().failures()).isZero();
     }

@@ -7,17 +7,17 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class CoordinatorStateTest {
-    private static final Instant NOW = SetSketch.NOW;
+    private static final Instant NOW = SetFixture.NOW;
 
-    private final SetSketch set = SetSketch.running(3);
-    private final CoordinatorState fresh = CoordinatorState.fresh(SetSketch.COORDINATOR, NOW);
+    private final SetFixture set = SetFixture.running(3);
+    private final CoordinatorState fresh = CoordinatorState.fresh(SetFixture.COORDINATOR, NOW);
 
     private SetRecord attempting(long epoch, FailoverStage stage) {
         return set.record.withAttempt(Optional.of(set.attempt(epoch, FailoverKind.FAILOVER, stage)));
@@ -61,7 +61,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void the_patience_for_a_marker_begins_anew_with_each_mastership() {
+    void the_marker_timeout_restarts_with_each_mastership() {
         SetRecord waiting = set.record.withVoters(set.record.config(), Optional.of(set.groupOf(0, 1)));
         SetRecord next = waiting.withMaster(new MasterRecord(set.voter(0), 2), 2);
 
@@ -82,7 +82,7 @@ final class CoordinatorStateTest {
     }
 
     @Test
-    void the_wait_doubles_with_each_failure_up_to_its_bound() {
+    void the_backoff_doubles_with_each_failure_up_to_its_limit() {
         CoordinatorState memory = fresh;
         Duration expected = Deadlines.BACKOFF;
         for (int i = 0; i < 20; i++) {

@@ -46,7 +46,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void tells_what_is_missing() {
+    void reports_how_many_voters_are_missing() {
         assertThat(promisedBy(Durability.QUORUM, 1).lacking(List.of(group(2, 0, 1, 2))))
                 .contains("2 intact of 3 voters are needed, 1 available");
     }
@@ -66,7 +66,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void a_promise_of_somebody_without_a_vote_does_not_count() {
+    void a_promise_of_a_non_voter_does_not_count() {
         assertThat(isEnough(promisedBy(Durability.QUORUM, 1, 7), group(2, 0, 1, 2)))
                 .isFalse();
     }
@@ -116,7 +116,7 @@ final class ElectionRuleTest {
     }
 
     @Test
-    void where_all_disks_are_gone_somebody_else_decides() {
+    void the_rule_is_not_met_if_all_disks_are_gone() {
         ElectionRule rule = new ElectionRule(Durability.ASYNC, Set.of(), Set.of(), disks(0, 1, 2), false);
 
         assertThat(isEnough(rule, group(2, 0, 1, 2))).isFalse();

@@ -15,10 +15,10 @@ import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class ElectionTest {
 
     /// Sets the status that a replica reports after it failed to apply a write, or while a full sync overwrites its
     /// data.
-    private static void holdsNothingThatCounts(NodeSketch node) {
+    private static void holdsNothingThatCounts(NodeFixture node) {
         node.holds(0, 0);
         node.empty = false;
         node.intact = false;
@@ -47,8 +47,8 @@ final class ElectionTest {
 
     @Test
     void a_node_that_failed_to_apply_a_write_never_wins_over_one_that_holds_it() {
-        SetSketch set = SetSketch.running(5)
-                .with(0, NodeSketch::silent)
+        SetFixture set = SetFixture.running(5)
+                .with(0, NodeFixture::silent)
                 .with(1, node -> node.promised(EPOCH))
                 .with(1, ElectionTest::holdsNothingThatCounts);
         for (int intact = 2; intact < 5; intact++) {
@@ -60,7 +60,7 @@ final class ElectionTest {
 
     @Test
     void its_promise_does_not_count() {
-        SetSketch set = twoPromised().with(2, ElectionTest::holdsNothingThatCounts);
+        SetFixture set = twoPromised().with(2, ElectionTest::holdsNothingThatCounts);
 
         assertThat(lacking(failover(set)))
                 .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 available", false));
@@ -77,7 +77,7 @@ final class ElectionTest {
 
     @Test
     void too_few_promises_elect_nobody() {
-        SetSketch set = twoPromised().with(2, NodeSketch::silent);
+        SetFixture set = twoPromised().with(2, NodeFixture::silent);
 
         assertThat(lacking(failover(set)))
                 .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 available", false));
@@ -85,40 +85,40 @@ final class ElectionTest {
 
     @Test
     void a_promise_to_another_coordinator_is_none() {
-        SetSketch set = twoPromised().with(2, node -> node.promisedTo = "operator/2");
+        SetFixture set = twoPromised().with(2, node -> node.promisedTo = "operator/2");
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
     void a_promise_of_a_later_epoch_ends_this_one() {
-        SetSketch set = twoPromised().with(2, node -> node.promised(5));
+        SetFixture set = twoPromised().with(2, node -> node.promised(5));
 
         assertThat(failover(set)).isEqualTo(new ElectionResult.Superseded(5));
     }
 
     @Test
-    void a_promise_is_good_however_old_the_news_of_it() {
+    void a_promise_counts_however_old_its_status_is() {
         assertThat(winner(failover(twoPromised().later(Duration.ofMinutes(1))))).isEqualTo("cache-1");
     }
 
     @Test
     void where_everybody_answers_and_it_is_not_enough_waiting_cannot_help() {
-        SetSketch set = twoPromised().with(0, NodeSketch::onNewDisk).with(2, node -> node.intact = false);
+        SetFixture set = twoPromised().with(0, NodeFixture::onNewDisk).with(2, node -> node.intact = false);
 
         assertThat(lacking(failover(set)).isRisk()).isTrue();
     }
 
     @Test
     void a_voter_that_is_away_may_help_when_it_comes_back() {
-        SetSketch set = twoPromised().with(2, node -> node.intact = false);
+        SetFixture set = twoPromised().with(2, node -> node.intact = false);
 
         assertThat(lacking(failover(set)).isRisk()).isFalse();
     }
 
     @Test
     void a_node_that_may_have_forgotten_something_can_win_where_others_vouch_for_the_rest() {
-        SetSketch set = SetSketch.running(5);
+        SetFixture set = SetFixture.running(5);
         for (int i = 1; i < 5; i++) {
             set.node(i).promised(EPOCH);
         }
@@ -131,7 +131,7 @@ final class ElectionTest {
 
     @Test
     void a_learner_neither_votes_nor_wins() {
-        SetSketch set = twoPromised().learner(3).with(2, NodeSketch::silent);
+        SetFixture set = twoPromised().learner(3).with(2, NodeFixture::silent);
         set.node(3).promised(EPOCH).holds(1, 900);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
@@ -139,7 +139,7 @@ final class ElectionTest {
 
     @Test
     void a_new_disk_does_not_vote_for_the_old_one() {
-        SetSketch set = twoPromised().with(2, NodeSketch::onNewDisk);
+        SetFixture set = twoPromised().with(2, NodeFixture::onNewDisk);
         set.node(2).promised(EPOCH);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
@@ -147,10 +147,10 @@ final class ElectionTest {
 
     @Test
     void the_master_of_before_wins_again_where_it_is_unbroken_and_alone() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
-                .with(1, NodeSketch::silent)
-                .with(2, NodeSketch::silent)
+                .with(1, NodeFixture::silent)
+                .with(2, NodeFixture::silent)
                 .reserved(EPOCH);
 
         assertThat(winner(failover(set))).isEqualTo("cache-0");
@@ -159,15 +159,15 @@ final class ElectionTest {
     /// An unreserved epoch means that the record is lost or stale, so another node may have been master since.
     @Test
     void a_master_that_heard_of_an_epoch_which_was_never_reserved_does_not_win_alone() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(
                         0,
                         node -> node.promised(EPOCH)
                                 .peers
                                 .replaceAll(peer -> new PeerReport(
                                         peer.name(), peer.address(), peer.nodeId(), false, 3_000, EPOCH + 1)))
-                .with(1, NodeSketch::silent)
-                .with(2, NodeSketch::silent)
+                .with(1, NodeFixture::silent)
+                .with(2, NodeFixture::silent)
                 .reserved(EPOCH);
 
         assertThat(lacking(failover(set)).why()).isEqualTo("2 intact of 3 voters are needed, 1 available");
@@ -175,10 +175,10 @@ final class ElectionTest {
 
     @Test
     void a_broken_master_is_one_voter_among_others() {
-        SetSketch set = SetSketch.running(3)
-                .with(0, NodeSketch::startedAgain)
-                .with(1, NodeSketch::silent)
-                .with(2, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3)
+                .with(0, NodeFixture::startedAgain)
+                .with(1, NodeFixture::silent)
+                .with(2, NodeFixture::silent);
         set.node(0).promised(EPOCH);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
@@ -186,10 +186,10 @@ final class ElectionTest {
 
     @Test
     void a_master_of_an_epoch_before_the_last_target_is_not_the_latest() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
-                .with(1, NodeSketch::silent)
-                .with(2, NodeSketch::silent);
+                .with(1, NodeFixture::silent)
+                .with(2, NodeFixture::silent);
         Attempt given = set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING)
                 .promoting(set.voter(1), set.record.config());
         set.record(record -> record.withTarget(given, 1).withAttempt(Optional.empty()));
@@ -199,10 +199,10 @@ final class ElectionTest {
 
     @Test
     void a_history_beyond_the_last_target_shows_that_the_record_is_an_old_one() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.promised(EPOCH))
                 .with(1, node -> node.holds(4, 500))
-                .with(2, NodeSketch::silent);
+                .with(2, NodeFixture::silent);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
@@ -210,8 +210,8 @@ final class ElectionTest {
     // ------------------------------------------------------------------ ineligible candidates
 
     @Test
-    void data_of_another_beginning_is_never_a_candidate() {
-        SetSketch set = twoPromised().with(2, node -> {
+    void a_node_of_another_lineage_is_never_a_candidate() {
+        SetFixture set = twoPromised().with(2, node -> {
             node.holds(9, 900);
             node.rootEpoch = 9;
         });
@@ -223,25 +223,25 @@ final class ElectionTest {
     }
 
     @Test
-    void a_master_that_none_of_the_others_hears_is_passed_over_where_they_are_enough() {
-        SetSketch set = twoPromised();
+    void an_isolated_master_is_skipped_if_the_other_voters_form_a_quorum() {
+        SetFixture set = twoPromised();
         set.node(0).answers = true;
         set.node(0).promised(EPOCH).holds(1, 900);
-        set.node(1).hears(0, true, 4_000);
-        set.node(2).hears(0, true, 3_999);
+        set.node(1).reportsPeer(0, true, 4_000);
+        set.node(2).reportsPeer(0, true, 3_999);
         assertThat(winner(failover(set))).isEqualTo("cache-0");
 
-        set.node(2).hears(0, true, 4_000);
+        set.node(2).reportsPeer(0, true, 4_000);
         assertThat(winner(failover(set))).isEqualTo("cache-1");
     }
 
     @Test
-    void a_master_that_none_of_the_others_hears_is_not_passed_over_where_its_promise_is_needed() {
-        SetSketch set = twoPromised();
+    void an_isolated_master_is_not_skipped_if_its_promise_is_needed() {
+        SetFixture set = twoPromised();
         set.node(0).answers = true;
         set.node(0).promised(EPOCH);
-        set.node(1).hears(0, true, 9_000);
-        set.node(2).hears(0, true, 9_000);
+        set.node(1).reportsPeer(0, true, 9_000);
+        set.node(2).reportsPeer(0, true, 9_000);
         set.node(2).intact = false;
 
         assertThat(winner(failover(set))).isEqualTo("cache-0");
@@ -249,10 +249,10 @@ final class ElectionTest {
 
     @Test
     void a_process_that_was_started_again_is_not_passed_over_for_the_silence_of_before() {
-        SetSketch set = twoPromised().with(0, node -> node.startedAgain().promised(EPOCH));
+        SetFixture set = twoPromised().with(0, node -> node.startedAgain().promised(EPOCH));
         set.node(0).holds(1, 900);
-        set.node(1).hears(0, true, 9_000);
-        set.node(2).hears(0, true, 9_000);
+        set.node(1).reportsPeer(0, true, 9_000);
+        set.node(2).reportsPeer(0, true, 9_000);
 
         assertThat(winner(failover(set))).isEqualTo("cache-0");
     }
@@ -260,8 +260,8 @@ final class ElectionTest {
     // ------------------------------------------------------------------ voters that lost their data
 
     @Test
-    void nobody_without_data_wins_while_others_may_have_some() {
-        SetSketch set = twoPromised().async().with(0, NodeSketch::silent);
+    void an_empty_node_does_not_win_while_others_may_have_data() {
+        SetFixture set = twoPromised().async().with(0, NodeFixture::silent);
         set.node(1).holds(0, 0);
         set.node(2).holds(0, 0);
 
@@ -270,7 +270,7 @@ final class ElectionTest {
 
     @Test
     void where_all_voters_answer_and_none_has_data_there_is_none() {
-        SetSketch set =
+        SetFixture set =
                 twoPromised().async().with(0, node -> node.startedAgain().promised(EPOCH));
         for (int i = 0; i < 3; i++) {
             set.node(i).holds(0, 0);
@@ -281,7 +281,7 @@ final class ElectionTest {
 
     @Test
     void not_so_where_a_learner_holds_what_the_voters_lost() {
-        SetSketch set = twoPromised()
+        SetFixture set = twoPromised()
                 .async()
                 .with(0, node -> node.startedAgain().promised(EPOCH))
                 .learner(3);
@@ -294,20 +294,20 @@ final class ElectionTest {
 
     // ------------------------------------------------------------------ unfinished changes
 
-    private static SetSketch unfinished(SetSketch set, int... newer) {
+    private static SetFixture unfinished(SetFixture set, int... newer) {
         return set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(newer))));
     }
 
     @Test
     void an_unfinished_change_needs_promises_of_both_groups() {
-        SetSketch set = unfinished(twoPromised().with(2, NodeSketch::silent), 0, 1);
+        SetFixture set = unfinished(twoPromised().with(2, NodeFixture::silent), 0, 1);
 
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
     void an_unfinished_change_goes_on_where_it_can_be_committed() {
-        SetSketch set = twoPromised().learner(3);
+        SetFixture set = twoPromised().learner(3);
         set.node(3).promised(EPOCH);
         unfinished(set, 0, 1, 2, 3);
 
@@ -316,7 +316,7 @@ final class ElectionTest {
 
     @Test
     void an_unfinished_change_is_taken_back_where_it_cannot_be_committed() {
-        SetSketch set = unfinished(twoPromised().learner(3), 0, 1, 2, 3);
+        SetFixture set = unfinished(twoPromised().learner(3), 0, 1, 2, 3);
         set.node(3).silent();
 
         assertThat(votersToBe(failover(set)).size()).isEqualTo(3);
@@ -324,7 +324,7 @@ final class ElectionTest {
 
     @Test
     void a_winner_that_the_change_leaves_out_takes_it_back() {
-        SetSketch set = unfinished(twoPromised().with(2, node -> node.holds(1, 101)), 0, 1);
+        SetFixture set = unfinished(twoPromised().with(2, node -> node.holds(1, 101)), 0, 1);
 
         ElectionResult result = failover(set);
 
@@ -334,19 +334,19 @@ final class ElectionTest {
 
     // ------------------------------------------------------------------ changes of voters
 
-    private static ElectionResult change(SetSketch set, VoterGroup wanted) {
+    private static ElectionResult change(SetFixture set, VoterGroup wanted) {
         return new Election(
                         set.reserved(EPOCH).view(),
                         FailoverKind.VOTERS,
                         Optional.of(set.voter(0)),
                         Optional.of(wanted),
                         true)
-                .result(EPOCH, SetSketch.COORDINATOR);
+                .result(EPOCH, SetFixture.COORDINATOR);
     }
 
     @Test
     void a_change_of_voters_asks_the_master_only() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
 
         List<String> asked = new Election(
                         set.view(),
@@ -361,14 +361,14 @@ final class ElectionTest {
 
     @Test
     void the_masters_own_promise_changes_the_voters() {
-        SetSketch set = SetSketch.running(3).learner(3).with(0, node -> node.promised(EPOCH));
+        SetFixture set = SetFixture.running(3).learner(3).with(0, node -> node.promised(EPOCH));
 
         assertThat(votersToBe(change(set, set.groupOf(0, 1, 2, 3))).size()).isEqualTo(4);
     }
 
     @Test
     void a_third_group_has_to_hold_what_the_master_holds_before_it_counts() {
-        SetSketch set = SetSketch.running(3).with(0, node -> node.promised(EPOCH));
+        SetFixture set = SetFixture.running(3).with(0, node -> node.promised(EPOCH));
         VoterGroup lost = new VoterGroup(
                 List.of(set.voter(0), new Voter("lost-1", "cache-1"), new Voter("lost-2", "cache-2")), 2);
         set.record(record -> record.withVoters(VoterGroup.NONE, Optional.of(lost)));
@@ -390,8 +390,8 @@ final class ElectionTest {
     // ------------------------------------------------------------------ forecast before fencing
 
     @Test
-    void a_forecast_counts_who_answers_now() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::silent);
+    void a_forecast_counts_the_nodes_that_respond_now() {
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
         assertThat(winner(election(set, FailoverKind.FAILOVER).forecast())).isEqualTo("cache-1");
 
         set.node(1).silent();
@@ -400,14 +400,14 @@ final class ElectionTest {
 
     @Test
     void a_forecast_does_not_count_on_an_old_status() {
-        SetSketch set = SetSketch.running(3).later(Duration.ofSeconds(3));
+        SetFixture set = SetFixture.running(3).later(Duration.ofSeconds(3));
 
         assertThat(election(set, FailoverKind.FAILOVER).forecast()).isInstanceOf(ElectionResult.Lacking.class);
     }
 
     @Test
     void a_failover_asks_all_voters_of_both_groups() {
-        SetSketch set = unfinished(SetSketch.running(3).learner(3).learner(4), 0, 1, 2, 3);
+        SetFixture set = unfinished(SetFixture.running(3).learner(3).learner(4), 0, 1, 2, 3);
 
         assertThat(election(set, FailoverKind.FAILOVER).electorate().stream().map(ObservedNode::name))
                 .containsExactly("cache-0", "cache-1", "cache-2", "cache-3");

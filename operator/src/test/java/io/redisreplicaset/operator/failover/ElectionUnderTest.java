@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Optional;
 
@@ -14,15 +14,15 @@ final class ElectionUnderTest {
 
     private ElectionUnderTest() {}
 
-    static Election election(SetSketch set, FailoverKind kind) {
+    static Election election(SetFixture set, FailoverKind kind) {
         return new Election(set.view(), kind, Optional.empty(), Optional.empty(), true);
     }
 
-    static ElectionResult result(SetSketch set, FailoverKind kind) {
-        return election(set, kind).result(EPOCH, SetSketch.COORDINATOR);
+    static ElectionResult result(SetFixture set, FailoverKind kind) {
+        return election(set, kind).result(EPOCH, SetFixture.COORDINATOR);
     }
 
-    static ElectionResult failover(SetSketch set) {
+    static ElectionResult failover(SetFixture set) {
         return result(set, FailoverKind.FAILOVER);
     }
 
@@ -45,9 +45,9 @@ final class ElectionUnderTest {
     }
 
     /// Three voters, the master gone for good, the others have promised epoch 2.
-    static SetSketch twoPromised() {
-        return SetSketch.running(3)
-                .with(0, NodeSketch::silent)
+    static SetFixture twoPromised() {
+        return SetFixture.running(3)
+                .with(0, NodeFixture::silent)
                 .with(1, node -> node.promised(EPOCH))
                 .with(2, node -> node.promised(EPOCH));
     }

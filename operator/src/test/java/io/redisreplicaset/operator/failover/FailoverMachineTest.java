@@ -12,9 +12,9 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
@@ -28,18 +28,18 @@ final class FailoverMachineTest {
         return step.requireSaved().attempt().orElseThrow();
     }
 
-    private static SetSketch masterGone() {
-        return SetSketch.running(3)
-                .with(0, NodeSketch::silent)
-                .with(1, node -> node.hears(0, false, 300))
-                .with(2, node -> node.hears(0, false, 200));
+    private static SetFixture masterGone() {
+        return SetFixture.running(3)
+                .with(0, NodeFixture::silent)
+                .with(1, node -> node.reportsPeer(0, false, 300))
+                .with(2, node -> node.reportsPeer(0, false, 200));
     }
 
     // ------------------------------------------------------------------ steady state
 
     @Test
     void a_set_that_runs_well_is_left_alone() {
-        StepUnderTest step = StepUnderTest.of(SetSketch.running(3));
+        StepUnderTest step = StepUnderTest.of(SetFixture.running(3));
 
         assertThat(step.step().actions()).isEmpty();
         assertThat(step.step().phase()).isEqualTo(Phase.RUNNING);
@@ -47,7 +47,7 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void the_same_sight_gives_the_same_step() {
+    void the_same_view_gives_the_same_step() {
         assertThat(StepUnderTest.of(masterGone())).isEqualTo(StepUnderTest.of(masterGone()));
     }
 
@@ -57,7 +57,7 @@ final class FailoverMachineTest {
     /// this set would accept data loss without approval whenever too few voters respond.
     @Test
     void an_epoch_that_was_allowed_to_lose_data_before_it_began_gets_no_master() {
-        SetSketch set = masterGone();
+        SetFixture set = masterGone();
         set.allowDataLoss = OptionalLong.of(2);
 
         assertThat(begun(StepUnderTest.of(set)).epoch()).isEqualTo(3);
@@ -65,7 +65,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_dead_master_begins_an_attempt_in_an_epoch_above_all() {
-        SetSketch set = masterGone().with(2, node -> node.promisedEpoch = 8).reserved(8);
+        SetFixture set = masterGone().with(2, node -> node.promisedEpoch = 8).reserved(8);
 
         StepUnderTest step = StepUnderTest.of(set);
 
@@ -74,25 +74,25 @@ final class FailoverMachineTest {
         assertThat(begun(step).stage()).isEqualTo(FailoverStage.FENCING);
         assertThat(begun(step).from()).contains(set.voter(0));
         assertThat(begun(step).detectMillis()).isEqualTo(200);
-        assertThat(step.deeds()).hasSize(1);
+        assertThat(step.effects()).hasSize(1);
         assertThat(step.events()).containsExactly(Reason.FAILOVER_STARTED);
     }
 
     @Test
     void nobody_is_fenced_where_too_few_could_promise() {
-        SetSketch set = masterGone().with(2, node -> node.intact = false);
+        SetFixture set = masterGone().with(2, node -> node.intact = false);
 
         StepUnderTest step = StepUnderTest.of(set);
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.step().phase()).isEqualTo(Phase.BLOCKED);
         assertThat(step.events()).containsExactly(Reason.FAILOVER_BLOCKED);
         assertThat(step.wakesAt()).isEqualTo(set.now.plus(Deadlines.COMMAND_RETRY));
     }
 
     @Test
-    void where_waiting_cannot_help_the_user_is_told_the_annotation() {
-        SetSketch set = masterGone().with(0, NodeSketch::onNewDisk).with(2, node -> node.intact = false);
+    void if_waiting_cannot_help_the_event_names_the_annotation() {
+        SetFixture set = masterGone().with(0, NodeFixture::onNewDisk).with(2, node -> node.intact = false);
 
         StepUnderTest step = StepUnderTest.of(set);
 
@@ -105,18 +105,18 @@ final class FailoverMachineTest {
 
     @Test
     void without_failover_a_dead_master_is_reported_and_left_alone() {
-        SetSketch set = masterGone();
+        SetFixture set = masterGone();
         set.failoverEnabled = false;
 
         StepUnderTest step = StepUnderTest.of(set);
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.step().phaseReason()).endsWith("failover is disabled");
     }
 
     @Test
     void without_failover_a_master_that_was_started_again_may_still_become_master_again() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::startedAgain);
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::startedAgain);
         set.failoverEnabled = false;
 
         assertThat(begun(StepUnderTest.of(set)).kind()).isEqualTo(FailoverKind.FAILOVER);
@@ -124,7 +124,7 @@ final class FailoverMachineTest {
 
     @Test
     void after_a_failed_attempt_the_next_one_waits() {
-        SetSketch set = masterGone();
+        SetFixture set = masterGone();
         CoordinatorState failed = StepUnderTest.watching(set).afterFailure(set.now);
 
         StepUnderTest step = StepUnderTest.of(set, failed);
@@ -137,21 +137,21 @@ final class FailoverMachineTest {
 
     @Test
     void a_suspected_master_is_watched_more_closely_and_keeps_its_post() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
 
         StepUnderTest step = StepUnderTest.of(set);
 
-        assertThat(step.deeds()).isEmpty();
+        assertThat(step.effects()).isEmpty();
         assertThat(step.events()).containsExactly(Reason.MASTER_SUSPECTED);
         assertThat(step.step().phase()).isEqualTo(Phase.DEGRADED);
-        assertThat(step.wakesAt()).isEqualTo(set.now.plus(SetSketch.TIMEOUT.dividedBy(4)));
+        assertThat(step.wakesAt()).isEqualTo(set.now.plus(SetFixture.TIMEOUT.dividedBy(4)));
     }
 
     // ------------------------------------------------------------------ planned changes
 
     @Test
     void a_planned_switchover_pauses_first() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.switchoverTo = Optional.of("cache-2");
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -163,8 +163,8 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_wish_waits_after_a_failed_attempt_and_the_rest_of_the_plan_does_not() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.peers.clear());
+    void only_the_switchover_backs_off_after_a_failed_attempt() {
+        SetFixture set = SetFixture.running(3).with(1, node -> node.peers.clear());
         set.switchoverTo = Optional.of("cache-2");
         CoordinatorState failed = StepUnderTest.watching(set).afterFailure(set.now);
 
@@ -177,7 +177,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_change_of_voters_stays_on_the_master() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
 
         Attempt attempt = begun(StepUnderTest.of(set));
@@ -189,7 +189,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_switchover_waits_until_enough_can_promise_and_says_so() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::onReadOnlyDisk).with(2, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).with(2, NodeFixture::silent);
 
         StepUnderTest step = StepUnderTest.of(set);
 
@@ -202,14 +202,14 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_switchover_that_waits_for_a_node_holds_up_no_update_that_may_mend_it() {
-        SetSketch set = SetSketch.running(3)
-                .with(0, NodeSketch::onReadOnlyDisk)
-                .with(2, node -> node.refusesToRun("bad configuration").revision = "r0");
+    void a_switchover_that_waits_for_a_node_does_not_block_an_update_that_may_fix_it() {
+        SetFixture set = SetFixture.running(3)
+                .with(0, NodeFixture::onReadOnlyDisk)
+                .with(2, node -> node.crashLooping("bad configuration").revision = "r0");
 
-        assertThat(StepUnderTest.of(set).requireSaved().updatingTo()).contains(SetSketch.REVISION);
+        assertThat(StepUnderTest.of(set).requireSaved().updatingTo()).contains(SetFixture.REVISION);
 
-        set.record(record -> record.withUpdatingTo(Optional.of(SetSketch.REVISION)));
+        set.record(record -> record.withUpdatingTo(Optional.of(SetFixture.REVISION)));
         assertThat(StepUnderTest.of(set).all(Action.DeleteNode.class))
                 .extracting(Action.DeleteNode::node)
                 .containsExactly("cache-2");
@@ -217,7 +217,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_change_of_voters_waits_for_a_master_that_cannot_promise() {
-        SetSketch set = SetSketch.running(1).learner(1).with(0, NodeSketch::onReadOnlyDisk);
+        SetFixture set = SetFixture.running(1).learner(1).with(0, NodeFixture::onReadOnlyDisk);
         set.replicas = 2;
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -228,7 +228,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_master_that_cannot_promise_is_relieved_before_its_promise_is_needed() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::onReadOnlyDisk).learner(3);
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).learner(3);
         set.replicas = 4;
         set.with(3, node -> node.promisedEpoch = 2);
 
@@ -236,20 +236,20 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_master_that_was_fenced_and_could_not_promise_is_told_to_go_on() {
-        SetSketch set = SetSketch.running(3)
+    void a_fenced_master_that_could_not_promise_is_unpaused() {
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.onReadOnlyDisk().role = NodeRole.FENCED)
-                .with(2, NodeSketch::silent);
+                .with(2, NodeFixture::silent);
 
-        assertThat(StepUnderTest.of(set).deeds()).containsExactly(new Action.Pause("cache-0", 0));
+        assertThat(StepUnderTest.of(set).effects()).containsExactly(new Action.Pause("cache-0", 0));
 
         set.with(1, node -> node.promised(2));
-        assertThat(StepUnderTest.of(set).deeds()).isEmpty();
+        assertThat(StepUnderTest.of(set).effects()).isEmpty();
     }
 
     /// An attempt in epoch 5 recorded its target and was then aborted. Node 1 has promised that epoch.
-    private static SetSketch targetedInVain() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.promised(5));
+    private static SetFixture withAbortedTarget() {
+        SetFixture set = SetFixture.running(3).with(1, node -> node.promised(5));
         Attempt vain = set.attempt(5, FailoverKind.FAILOVER, FailoverStage.FENCING)
                 .promoting(set.voter(1), set.record.config());
         return set.record(record ->
@@ -258,7 +258,7 @@ final class FailoverMachineTest {
 
     @Test
     void where_a_later_epoch_has_a_target_the_masters_own_promise_would_not_do() {
-        SetSketch set = targetedInVain();
+        SetFixture set = withAbortedTarget();
 
         Attempt attempt = begun(StepUnderTest.of(set));
 
@@ -269,22 +269,22 @@ final class FailoverMachineTest {
 
     @Test
     void there_the_master_is_not_fenced_before_enough_others_answer() {
-        SetSketch set = targetedInVain().with(2, NodeSketch::silent).with(1, node -> node.intact = false);
+        SetFixture set = withAbortedTarget().with(2, NodeFixture::silent).with(1, node -> node.intact = false);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }
 
     // ------------------------------------------------------------------ committing voter changes
 
-    private static SetSketch unsettled() {
-        SetSketch set = SetSketch.running(3);
+    private static SetFixture withUnfinishedVoters() {
+        SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(record.config())));
         return set;
     }
 
     @Test
-    void a_committed_marker_settles_the_voters_that_it_names() {
-        StepUnderTest step = StepUnderTest.of(unsettled());
+    void a_committed_marker_completes_the_voter_change() {
+        StepUnderTest step = StepUnderTest.of(withUnfinishedVoters());
 
         SetRecord saved = step.requireSaved();
         assertThat(saved.config().size()).isEqualTo(3);
@@ -293,10 +293,10 @@ final class FailoverMachineTest {
     }
 
     @Test
-    void a_marker_that_is_not_committed_settles_nothing() {
-        SetSketch set = unsettled().with(0, node -> node.committedEpoch = 0);
+    void an_uncommitted_marker_does_not_complete_the_voter_change() {
+        SetFixture set = withUnfinishedVoters().with(0, node -> node.committedEpoch = 0);
 
-        StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetSketch.COORDINATOR, set.now));
+        StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now));
 
         assertThat(step.saved()).isEmpty();
         assertThat(step.wakesAt()).isEqualTo(set.now.plus(Deadlines.STABLE));
@@ -304,7 +304,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_committed_marker_of_the_group_of_before_takes_the_change_back() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
 
         assertThat(StepUnderTest.of(set).requireSaved().config().size()).isEqualTo(3);
@@ -313,11 +313,11 @@ final class FailoverMachineTest {
 
     @Test
     void voters_that_cannot_commit_their_marker_give_way_to_the_group_of_before() {
-        SetSketch set = SetSketch.running(3).with(2, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
         VoterGroup withLost = new VoterGroup(List.of(set.voter(0), new Voter("lost-1", "cache-1"), set.voter(2)), 2);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(withLost)));
         set.node(0).asMaster(1, withLost).committedEpoch = 0;
-        assertThat(StepUnderTest.of(set, CoordinatorState.fresh(SetSketch.COORDINATOR, set.now))
+        assertThat(StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now))
                         .saved())
                 .as("not before it has had its time")
                 .isEmpty();
@@ -331,7 +331,7 @@ final class FailoverMachineTest {
 
     @Test
     void where_neither_group_can_commit_a_third_one_is_tried() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         VoterGroup lost = new VoterGroup(
                 List.of(set.voter(0), new Voter("lost-1", "cache-1"), new Voter("lost-2", "cache-2")), 2);
         set.record(record -> record.withVoters(VoterGroup.NONE, Optional.of(lost)));
@@ -345,7 +345,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_first_start_begins_when_all_nodes_are_there() {
-        StepUnderTest step = StepUnderTest.of(SetSketch.justMade(3));
+        StepUnderTest step = StepUnderTest.of(SetFixture.newlyCreated(3));
 
         assertThat(begun(step).kind()).isEqualTo(FailoverKind.BOOTSTRAP);
         assertThat(begun(step).epoch()).isEqualTo(1);
@@ -354,8 +354,8 @@ final class FailoverMachineTest {
 
     @Test
     void a_first_start_makes_nodes_and_waits_for_them() {
-        SetSketch set = SetSketch.justMade(3).without(1).without(2);
-        StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetSketch.COORDINATOR, set.now));
+        SetFixture set = SetFixture.newlyCreated(3).without(1).without(2);
+        StepUnderTest step = StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now));
 
         assertThat(step.saved()).isEmpty();
         assertThat(step.all(Action.CreateNode.class)).hasSize(2);
@@ -363,8 +363,8 @@ final class FailoverMachineTest {
 
     @Test
     void a_first_start_without_the_last_node_waits_for_a_while() {
-        SetSketch set = SetSketch.justMade(3).with(2, NodeSketch::silent);
-        CoordinatorState fresh = CoordinatorState.fresh(SetSketch.COORDINATOR, set.now);
+        SetFixture set = SetFixture.newlyCreated(3).with(2, NodeFixture::silent);
+        CoordinatorState fresh = CoordinatorState.fresh(SetFixture.COORDINATOR, set.now);
         assertThat(StepUnderTest.of(set, fresh).saved()).isEmpty();
 
         set.later(Deadlines.BOOTSTRAP_TIMEOUT);
@@ -377,8 +377,8 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ phase
 
     @Test
-    void the_last_word_of_a_replaced_master_does_not_count_as_serving() {
-        SetSketch set = SetSketch.running(3);
+    void the_stale_status_of_a_replaced_master_does_not_count_as_serving() {
+        SetFixture set = SetFixture.running(3);
         set.record = set.record.withMaster(new MasterRecord(set.voter(1), 2), 1);
         set.node(1).asMasterOf(2, set.record.config());
         set.node(2).asReplicaIn(2, 1);
@@ -388,7 +388,7 @@ final class FailoverMachineTest {
 
     @Test
     void a_set_that_lacks_a_replica_is_degraded() {
-        StepUnderTest step = StepUnderTest.of(SetSketch.running(3).with(2, node -> {
+        StepUnderTest step = StepUnderTest.of(SetFixture.running(3).with(2, node -> {
             node.synced = false;
             node.linkStatus = LinkStatus.SYNC;
         }));
@@ -399,18 +399,18 @@ final class FailoverMachineTest {
 
     @Test
     void a_set_that_grows_or_shrinks_is_scaling() {
-        SetSketch grows = SetSketch.running(3).joinedBy(3);
+        SetFixture grows = SetFixture.running(3).joinedBy(3);
         grows.replicas = 4;
         assertThat(StepUnderTest.of(grows).step().phase()).isEqualTo(Phase.SCALING);
 
-        SetSketch shrinks = SetSketch.running(3).learner(3);
+        SetFixture shrinks = SetFixture.running(3).learner(3);
         shrinks.replicas = 3;
         assertThat(StepUnderTest.of(shrinks).step().phase()).isEqualTo(Phase.SCALING);
     }
 
     @Test
     void a_set_that_is_updated_says_to_what() {
-        SetSketch set = SetSketch.running(3).with(2, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
         set.revision = "r2";
         set.record(record -> record.withUpdatingTo(Optional.of("r2")));
 
@@ -423,8 +423,8 @@ final class FailoverMachineTest {
     @Test
     void labels_follow_the_roles() {
         StepUnderTest step =
-                StepUnderTest.of(SetSketch.running(3).with(1, node -> node.label = Optional.of(NodeRole.JOINING)));
+                StepUnderTest.of(SetFixture.running(3).with(1, node -> node.label = Optional.of(NodeRole.JOINING)));
 
-        assertThat(step.deeds()).containsExactly(new Action.Label("cache-1", NodeRole.REPLICA));
+        assertThat(step.effects()).containsExactly(new Action.Label("cache-1", NodeRole.REPLICA));
     }
 }

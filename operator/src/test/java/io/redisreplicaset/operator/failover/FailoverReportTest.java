@@ -12,10 +12,10 @@ import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterSign;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,21 +24,21 @@ import org.junit.jupiter.api.Test;
 final class FailoverReportTest {
     private static final long EPOCH = 2;
 
-    private final SetSketch set = SetSketch.running(3);
-    private final CoordinatorState justStarted = CoordinatorState.fresh(SetSketch.COORDINATOR, SetSketch.NOW);
+    private final SetFixture set = SetFixture.running(3);
+    private final CoordinatorState justStarted = CoordinatorState.fresh(SetFixture.COORDINATOR, SetFixture.NOW);
 
     @Test
     void a_waking_set_is_neither_degraded_nor_blocked_while_its_data_nodes_start() {
-        SetSketch asleep = SetSketch.running(3).without(0).without(1).without(2);
+        SetFixture asleep = SetFixture.running(3).without(0).without(1).without(2);
         asleep.hibernated = true;
         CoordinatorState memory = StepUnderTest.of(asleep).step().memory();
         asleep.hibernated = false;
-        SetSketch starting = SetSketch.running(3).with(0, NodeSketch::startedAgain);
+        SetFixture starting = SetFixture.running(3).with(0, NodeFixture::startedAgain);
         for (int ordinal : List.of(1, 2)) {
             starting.node(ordinal).silent().seenSince = starting.now;
         }
 
-        for (SetSketch waking : List.of(asleep, starting)) {
+        for (SetFixture waking : List.of(asleep, starting)) {
             StepUnderTest step = StepUnderTest.of(waking, memory);
             assertThat(step.step().phase()).isEqualTo(Phase.CREATING);
             assertThat(step.events()).noneMatch(reason -> reason.severity() == Reason.Severity.WARNING);
@@ -59,7 +59,7 @@ final class FailoverReportTest {
     @Test
     void without_a_replica_that_heard_the_master_the_last_poll_of_the_coordinator_counts() {
         restartMaster(NodeStatus.Timing.NONE);
-        MasterSign polled = new MasterSign(1, SetSketch.NOW.minusSeconds(7));
+        MasterSign polled = new MasterSign(1, SetFixture.NOW.minusSeconds(7));
 
         assertThat(begun(justStarted.withMasterSign(Optional.of(polled))).detectMillis())
                 .isEqualTo(7_000);
@@ -67,9 +67,9 @@ final class FailoverReportTest {
 
     @Test
     void replicas_that_started_after_the_death_of_the_master_give_no_time() {
-        set.with(0, NodeSketch::silent);
-        set.node(1).hears(0, false, -1).linkStatus = LinkStatus.DOWN;
-        set.node(2).hears(0, false, -1).linkStatus = LinkStatus.DOWN;
+        set.with(0, NodeFixture::silent);
+        set.node(1).reportsPeer(0, false, -1).linkStatus = LinkStatus.DOWN;
+        set.node(2).reportsPeer(0, false, -1).linkStatus = LinkStatus.DOWN;
 
         assertThat(begun(justStarted).detectMillis()).isEqualTo(LastFailover.UNKNOWN);
 
@@ -87,7 +87,7 @@ final class FailoverReportTest {
 
     @Test
     void waking_from_hibernation_is_no_failover() {
-        SetSketch asleep = SetSketch.running(3).without(0).without(1).without(2);
+        SetFixture asleep = SetFixture.running(3).without(0).without(1).without(2);
         asleep.hibernated = true;
         CoordinatorState memory = StepUnderTest.of(asleep).step().memory();
         asleep.hibernated = false;
@@ -132,7 +132,7 @@ final class FailoverReportTest {
     }
 
     private void restartMaster(NodeStatus.Timing ofReplicas) {
-        set.with(0, NodeSketch::startedAgain);
+        set.with(0, NodeFixture::startedAgain);
         set.node(1).timing = ofReplicas;
         set.node(2).timing = ofReplicas;
     }

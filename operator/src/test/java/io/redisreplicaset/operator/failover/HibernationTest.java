@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HibernationTest {
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
 
     private FailoverStep step() {
         set.hibernated = true;
-        return FailoverMachine.step(set.view(), CoordinatorState.fresh(SetSketch.COORDINATOR, SetSketch.NOW));
+        return FailoverMachine.step(set.view(), CoordinatorState.fresh(SetFixture.COORDINATOR, SetFixture.NOW));
     }
 
     private List<String> deleted() {

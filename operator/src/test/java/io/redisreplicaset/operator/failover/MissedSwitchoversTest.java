@@ -7,10 +7,10 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.model.Hosts;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /// The master's Kubernetes node is cordoned, and the switchover targets do not catch up.
 final class MissedSwitchoversTest {
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
     private CoordinatorState memory = StepUnderTest.watching(set);
 
     private void cordon(String... nodes) {
-        set.hosts = new Hosts(Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
+        set.hosts = new KubernetesNodes(Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
     }
 
     private StepUnderTest step() {
@@ -63,7 +63,7 @@ final class MissedSwitchoversTest {
     }
 
     @Test
-    void the_only_target_is_tried_ever_more_seldom() {
+    void the_only_target_is_retried_with_exponential_backoff() {
         cordon("cache-0", "cache-2");
         List<Long> waits = new ArrayList<>();
 
@@ -110,23 +110,23 @@ final class MissedSwitchoversTest {
         miss();
         miss();
 
-        set.with(0, NodeSketch::silent);
-        set.node(1).hears(0, false, 100);
-        set.node(2).hears(0, false, 100);
+        set.with(0, NodeFixture::silent);
+        set.node(1).reportsPeer(0, false, 100);
+        set.node(2).reportsPeer(0, false, 100);
 
         assertThat(step().saved().flatMap(SetRecord::attempt).map(Attempt::kind))
                 .contains(FailoverKind.FAILOVER);
     }
 
     @Test
-    void no_write_is_held_and_no_client_is_led_away_for_a_target_that_is_far_behind() {
+    void no_write_is_paused_and_no_client_is_rerouted_for_a_target_that_is_far_behind() {
         cordon("cache-0");
         set.node(0).offset = 50_000_000;
         step();
 
-        assertThat(step().deeds()).containsExactly(new Action.PollStatus("cache-1"));
-        set.clientsLedTo("cache-0", Duration.ofHours(1));
-        assertThat(step().deeds()).containsExactly(new Action.PollStatus("cache-1"));
+        assertThat(step().effects()).containsExactly(new Action.PollStatus("cache-1"));
+        set.clientsRoutedTo("cache-0", Duration.ofHours(1));
+        assertThat(step().effects()).containsExactly(new Action.PollStatus("cache-1"));
 
         set.node(1).offset = 49_900_000;
         assertThat(step().all(Action.RouteClients.class)).hasSize(1);

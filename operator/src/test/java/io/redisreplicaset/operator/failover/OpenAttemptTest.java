@@ -10,10 +10,10 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,23 +24,23 @@ final class OpenAttemptTest {
     private static final long EPOCH = 2;
 
     /// Node 0 is gone, and epoch 2 is reserved.
-    private static SetSketch fencing() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::silent);
+    private static SetFixture fencing() {
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent);
         return set.record(record ->
                 record.withAttempt(Optional.of(set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING))));
     }
 
-    private static SetSketch bothPromised() {
+    private static SetFixture bothPromised() {
         return fencing().with(1, node -> node.promised(EPOCH)).with(2, node -> node.promised(EPOCH));
     }
 
-    private static SetSketch promoting() {
-        SetSketch set = bothPromised();
+    private static SetFixture promoting() {
+        SetFixture set = bothPromised();
         Attempt open = set.record.attempt().orElseThrow();
         return set.record(record -> record.withTarget(open.promoting(set.voter(1), record.config()), 1));
     }
 
-    private static void passes(SetSketch set, Duration time) {
+    private static void passes(SetFixture set, Duration time) {
         set.later(time);
         for (int i = 0; i < 3; i++) {
             set.node(i).askedAt = set.now;
@@ -48,16 +48,16 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void clients_are_led_to_the_target_while_it_is_being_promoted() {
-        SetSketch set = promoting().clientsLedTo("cache-0", Duration.ofHours(1));
+    void clients_are_routed_to_the_target_while_it_is_being_promoted() {
+        SetFixture set = promoting().clientsRoutedTo("cache-0", Duration.ofHours(1));
 
-        assertThat(StepUnderTest.of(set).deeds())
+        assertThat(StepUnderTest.of(set).effects())
                 .startsWith(new Action.RouteClients("cache-1", EPOCH))
                 .hasAtLeastOneElementOfType(Action.Promote.class);
     }
 
     @Test
-    void where_clients_follow_the_labels_nobody_leads_them() {
+    void label_based_routing_needs_no_route_action() {
         assertThat(StepUnderTest.of(promoting()).all(Action.RouteClients.class)).isEmpty();
     }
 
@@ -67,7 +67,7 @@ final class OpenAttemptTest {
     void the_old_masters_label_goes_and_every_voter_is_asked_at_the_same_time() {
         StepUnderTest step = StepUnderTest.of(fencing().with(0, node -> node.answers = true));
 
-        assertThat(step.deeds())
+        assertThat(step.effects())
                 .containsExactlyInAnyOrder(
                         new Action.Label("cache-0", NodeRole.FENCED),
                         new Action.Fence("cache-0", EPOCH),
@@ -77,8 +77,8 @@ final class OpenAttemptTest {
     }
 
     /// Writes on node 0 are paused, and node 2 has caught up. No node has replied since the attempt began.
-    private static SetSketch switchingOver() {
-        SetSketch set = SetSketch.running(3).with(0, node -> node.paused = true);
+    private static SetFixture switchingOver() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.paused = true);
         Attempt open = set.attempt(EPOCH, FailoverKind.SWITCHOVER, FailoverStage.PAUSING)
                 .promoting(set.voter(2), set.record.config());
         return set.record(record -> record.withAttempt(Optional.of(new Attempt(
@@ -97,7 +97,7 @@ final class OpenAttemptTest {
 
     @Test
     void what_is_planned_begins_with_the_masters_promise() {
-        SetSketch set = switchingOver();
+        SetFixture set = switchingOver();
         assertThat(StepUnderTest.of(set).all(Action.Fence.class)).containsExactly(new Action.Fence("cache-0", EPOCH));
 
         set.with(0, node -> node.promised(EPOCH));
@@ -108,29 +108,29 @@ final class OpenAttemptTest {
 
     @Test
     void a_master_that_cannot_promise_is_fenced_only_when_the_others_have_just_answered() {
-        SetSketch set = switchingOver().with(0, NodeSketch::onReadOnlyDisk);
-        assertThat(StepUnderTest.of(set).deeds())
+        SetFixture set = switchingOver().with(0, NodeFixture::onReadOnlyDisk);
+        assertThat(StepUnderTest.of(set).effects())
                 .containsExactly(new Action.PollStatus("cache-1"), new Action.PollStatus("cache-2"));
 
         passes(set, Duration.ofMillis(1));
         assertThat(StepUnderTest.of(set).all(Action.Fence.class)).hasSize(3);
 
-        set.with(1, NodeSketch::silent);
+        set.with(1, NodeFixture::silent);
         StepUnderTest step = StepUnderTest.of(set);
         assertThat(step.requireSaved().attempt()).isEmpty();
         assertThat(step.all(Action.Pause.class)).containsExactly(new Action.Pause("cache-0", 0));
     }
 
     @Test
-    void who_promised_is_not_asked_again() {
+    void a_node_that_has_promised_is_not_fenced_again() {
         StepUnderTest step = StepUnderTest.of(fencing().with(1, node -> node.promised(EPOCH)));
 
         assertThat(step.all(Action.Fence.class)).doesNotContain(new Action.Fence("cache-1", EPOCH));
     }
 
     @Test
-    void who_does_not_answer_is_asked_again_after_a_while() {
-        SetSketch set = fencing();
+    void fencing_an_unresponsive_node_is_retried_after_a_delay() {
+        SetFixture set = fencing();
         assertThat(StepUnderTest.of(set).all(Action.Fence.class)).doesNotContain(new Action.Fence("cache-0", EPOCH));
 
         set.later(Deadlines.COMMAND_RETRY);
@@ -140,7 +140,7 @@ final class OpenAttemptTest {
 
     @Test
     void the_answer_of_a_node_that_was_there_a_moment_ago_is_worth_the_wait() {
-        SetSketch set = bothPromised().with(0, node -> node.answers = true);
+        SetFixture set = bothPromised().with(0, node -> node.answers = true);
 
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }
@@ -150,7 +150,7 @@ final class OpenAttemptTest {
         StepUnderTest step = StepUnderTest.of(bothPromised());
 
         SetRecord saved = step.requireSaved();
-        assertThat(step.deeds()).hasSize(1);
+        assertThat(step.effects()).hasSize(1);
         assertThat(saved.attempt().orElseThrow().stage()).isEqualTo(FailoverStage.PROMOTING);
         assertThat(saved.attempt().orElseThrow().target())
                 .contains(bothPromised().voter(1));
@@ -161,9 +161,9 @@ final class OpenAttemptTest {
 
     @Test
     void a_node_that_refused_is_not_waited_for() {
-        SetSketch set = bothPromised().with(0, node -> {
+        SetFixture set = bothPromised().with(0, node -> {
             node.answers = true;
-            node.refusal = Optional.of(new RejectedCommand("FENCE", EPOCH, "ERR", SetSketch.NOW));
+            node.refusal = Optional.of(new RejectedCommand("FENCE", EPOCH, "ERR", SetFixture.NOW));
         });
 
         assertThat(StepUnderTest.of(set).saved()).isPresent();
@@ -180,7 +180,7 @@ final class OpenAttemptTest {
 
     @Test
     void too_few_promises_are_waited_for_until_the_deadline() {
-        SetSketch set = fencing().with(1, node -> node.promised(EPOCH)).with(2, NodeSketch::silent);
+        SetFixture set = fencing().with(1, node -> node.promised(EPOCH)).with(2, NodeFixture::silent);
         passes(set, Deadlines.ATTEMPT.minusMillis(1));
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
 
@@ -195,7 +195,7 @@ final class OpenAttemptTest {
 
     @Test
     void at_the_deadline_what_is_enough_is_taken() {
-        SetSketch set = bothPromised().with(0, node -> node.answers = true);
+        SetFixture set = bothPromised().with(0, node -> node.answers = true);
         passes(set, Deadlines.ATTEMPT);
 
         assertThat(StepUnderTest.of(set).requireSaved().attempt().orElseThrow().stage())
@@ -203,8 +203,8 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void nothing_is_deleted_and_nobody_is_told_to_follow_meanwhile() {
-        SetSketch set = bothPromised().learner(3).with(0, node -> node.answers = true);
+    void no_node_is_deleted_or_repointed_during_an_attempt() {
+        SetFixture set = bothPromised().learner(3).with(0, node -> node.answers = true);
         set.replicas = 3;
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -221,8 +221,8 @@ final class OpenAttemptTest {
 
     // ------------------------------------------------------------------ changes of voters
 
-    private static SetSketch changing(int... voters) {
-        SetSketch set = SetSketch.running(3).learner(3).with(0, node -> node.promised(EPOCH));
+    private static SetFixture changing(int... voters) {
+        SetFixture set = SetFixture.running(3).learner(3).with(0, node -> node.promised(EPOCH));
         Attempt bare = set.attempt(EPOCH, FailoverKind.VOTERS, FailoverStage.FENCING);
         Attempt open = new Attempt(
                 bare.epoch(),
@@ -240,16 +240,16 @@ final class OpenAttemptTest {
 
     @Test
     void a_change_of_voters_disturbs_nobody_but_the_master_whose_label_stays() {
-        SetSketch set = changing(0, 1, 2, 3).with(0, node -> {
+        SetFixture set = changing(0, 1, 2, 3).with(0, node -> {
             node.role = NodeRole.MASTER;
             node.promisedEpoch = 1;
         });
 
-        assertThat(StepUnderTest.of(set).deeds()).containsExactly(new Action.Fence("cache-0", EPOCH));
+        assertThat(StepUnderTest.of(set).effects()).containsExactly(new Action.Fence("cache-0", EPOCH));
     }
 
     @Test
-    void the_group_of_before_keeps_its_say_until_the_new_one_has_committed() {
+    void the_previous_voters_count_until_the_new_ones_have_committed() {
         SetRecord saved = StepUnderTest.of(changing(0, 1, 2, 3)).requireSaved();
 
         assertThat(saved.config().size()).isEqualTo(3);
@@ -258,7 +258,7 @@ final class OpenAttemptTest {
 
     @Test
     void a_change_whose_master_broke_meanwhile_is_given_up_at_once() {
-        SetSketch set = changing(0, 1, 2, 3).with(0, node -> node.role = NodeRole.JOINING);
+        SetFixture set = changing(0, 1, 2, 3).with(0, node -> node.role = NodeRole.JOINING);
 
         StepUnderTest step = StepUnderTest.of(set);
 
@@ -268,7 +268,7 @@ final class OpenAttemptTest {
 
     @Test
     void the_way_out_waits_for_the_new_voters_to_catch_up_with_a_master_that_stands_still() {
-        SetSketch set = changing(0, 1, 2).with(1, node -> node.holds(1, 90)).with(2, node -> node.holds(1, 90));
+        SetFixture set = changing(0, 1, 2).with(1, node -> node.holds(1, 90)).with(2, node -> node.holds(1, 90));
         set.record(record -> record.withVoters(set.groupOf(0, 3), Optional.of(set.groupOf(0, 1, 3))));
         StepUnderTest waiting = StepUnderTest.of(set);
         assertThat(waiting.all(Action.PollStatus.class))
@@ -288,13 +288,13 @@ final class OpenAttemptTest {
 
     @Test
     void the_written_target_is_promoted_with_the_written_voters() {
-        assertThat(StepUnderTest.of(promoting()).deeds())
+        assertThat(StepUnderTest.of(promoting()).effects())
                 .containsExactly(new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2")));
     }
 
     @Test
     void a_target_that_is_master_already_is_not_promoted_again() {
-        SetSketch set = promoting();
+        SetFixture set = promoting();
         set.node(1).asMaster(EPOCH, set.record.config());
 
         StepUnderTest step = StepUnderTest.of(set);
@@ -305,11 +305,11 @@ final class OpenAttemptTest {
 
     @Test
     void a_target_that_refuses_ends_the_attempt() {
-        SetSketch set = promoting()
+        SetFixture set = promoting()
                 .with(
                         1,
                         node -> node.refusal =
-                                Optional.of(new RejectedCommand("PROMOTE", EPOCH, "NOPROMISE", SetSketch.NOW)));
+                                Optional.of(new RejectedCommand("PROMOTE", EPOCH, "NOPROMISE", SetFixture.NOW)));
 
         StepUnderTest step = StepUnderTest.of(set);
 
@@ -328,7 +328,7 @@ final class OpenAttemptTest {
 
     @Test
     void a_target_that_came_back_on_another_disk_ends_the_attempt() {
-        assertThat(StepUnderTest.of(promoting().with(1, NodeSketch::onNewDisk))
+        assertThat(StepUnderTest.of(promoting().with(1, NodeFixture::onNewDisk))
                         .requireSaved()
                         .attempt())
                 .isEmpty();
@@ -336,7 +336,7 @@ final class OpenAttemptTest {
 
     @Test
     void a_target_that_does_not_answer_is_tried_until_the_deadline() {
-        SetSketch set = promoting().with(1, NodeSketch::silent);
+        SetFixture set = promoting().with(1, NodeFixture::silent);
         passes(set, Deadlines.ATTEMPT.minusMillis(1));
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
 
@@ -346,8 +346,8 @@ final class OpenAttemptTest {
     }
 
     @Test
-    void what_was_given_up_leaves_its_epoch_and_its_target_behind() {
-        SetSketch set = promoting().with(1, node -> node.promised(7));
+    void an_aborted_attempt_keeps_its_epoch_and_targeted_epoch() {
+        SetFixture set = promoting().with(1, node -> node.promised(7));
 
         SetRecord saved = StepUnderTest.of(set).requireSaved();
 
@@ -357,7 +357,7 @@ final class OpenAttemptTest {
 
     // ------------------------------------------------------------------ attempts of other coordinators
 
-    private static SetSketch others(SetSketch set) {
+    private static SetFixture others(SetFixture set) {
         Attempt own = set.record.attempt().orElseThrow();
         Attempt foreign = new Attempt(
                 own.epoch(),
@@ -375,13 +375,13 @@ final class OpenAttemptTest {
 
     @Test
     void the_attempt_of_another_coordinator_is_left_alone_for_a_while_and_then_closed() {
-        SetSketch set = others(bothPromised());
-        CoordinatorState memory = CoordinatorState.fresh(SetSketch.COORDINATOR, set.now);
+        SetFixture set = others(bothPromised());
+        CoordinatorState memory = CoordinatorState.fresh(SetFixture.COORDINATOR, set.now);
         StepUnderTest first = StepUnderTest.of(set, memory);
-        assertThat(first.deeds()).isEmpty();
-        assertThat(first.wakesAt()).isEqualTo(set.now.plus(SetSketch.TIMEOUT));
+        assertThat(first.effects()).isEmpty();
+        assertThat(first.wakesAt()).isEqualTo(set.now.plus(SetFixture.TIMEOUT));
 
-        set.later(SetSketch.TIMEOUT);
+        set.later(SetFixture.TIMEOUT);
         StepUnderTest then = StepUnderTest.of(set, first.step().memory());
 
         assertThat(then.requireSaved().attempt()).isEmpty();
@@ -390,7 +390,7 @@ final class OpenAttemptTest {
 
     @Test
     void what_another_coordinator_promoted_is_finished_for_it() {
-        SetSketch set = others(promoting());
+        SetFixture set = others(promoting());
         set.node(1).asMaster(EPOCH, set.record.config());
 
         assertThat(StepUnderTest.of(set).requireSaved().isMaster("cache-1")).isTrue();

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Placement preferences such as replica priority never cost the set its master, its writes or a voter.
 final class PreferencesTest {
-    private static Optional<String> switchoverTarget(SetSketch set) {
+    private static Optional<String> switchoverTarget(SetFixture set) {
         return StepUnderTest.of(set)
                 .saved()
                 .flatMap(SetRecord::attempt)
@@ -27,8 +27,8 @@ final class PreferencesTest {
                 .map(Voter::name);
     }
 
-    private static SetSketch priorities(int... priorities) {
-        SetSketch set = SetSketch.running(priorities.length);
+    private static SetFixture priorities(int... priorities) {
+        SetFixture set = SetFixture.running(priorities.length);
         for (int i = 0; i < priorities.length; i++) {
             set.node(i).priority = priorities[i];
         }
@@ -37,7 +37,7 @@ final class PreferencesTest {
 
     @Test
     void the_most_advanced_voter_wins_although_its_priority_is_0() {
-        SetSketch set = twoPromised().with(2, node -> node.holds(1, 101).priority = 0);
+        SetFixture set = twoPromised().with(2, node -> node.holds(1, 101).priority = 0);
 
         assertThat(winner(failover(set))).isEqualTo("cache-2");
         assertThat(winner(failover(set.async()))).isEqualTo("cache-2");
@@ -45,7 +45,7 @@ final class PreferencesTest {
 
     @Test
     void among_equals_priority_0_comes_last() {
-        SetSketch set = twoPromised().with(1, node -> node.priority = 0);
+        SetFixture set = twoPromised().with(1, node -> node.priority = 0);
         assertThat(winner(failover(set))).isEqualTo("cache-2");
 
         set.node(2).priority = 0;
@@ -54,7 +54,7 @@ final class PreferencesTest {
 
     @Test
     void allow_data_loss_works_although_every_priority_is_0() {
-        SetSketch set = twoPromised().with(1, NodeSketch::silent).with(2, node -> node.priority = 0);
+        SetFixture set = twoPromised().with(1, NodeFixture::silent).with(2, node -> node.priority = 0);
         set.allowDataLoss = OptionalLong.of(1);
 
         assertThat(winner(failover(set))).isEqualTo("cache-2");
@@ -81,15 +81,15 @@ final class PreferencesTest {
 
     @Test
     void a_rolling_update_ends_although_every_replica_has_priority_0() {
-        SetSketch set = priorities(100, 0, 0).with(0, node -> node.revision = "older");
-        set.record(record -> record.withUpdatingTo(Optional.of(SetSketch.REVISION)));
+        SetFixture set = priorities(100, 0, 0).with(0, node -> node.revision = "older");
+        set.record(record -> record.withUpdatingTo(Optional.of(SetFixture.REVISION)));
 
         assertThat(switchoverTarget(set)).contains("cache-1");
     }
 
     @Test
     void a_requested_target_of_priority_0_is_taken_only_where_it_would_stay() {
-        SetSketch set = priorities(100, 0, 0);
+        SetFixture set = priorities(100, 0, 0);
         set.switchoverTo = Optional.of("cache-2");
         assertThat(switchoverTarget(set)).isEmpty();
 
@@ -99,7 +99,7 @@ final class PreferencesTest {
 
     @Test
     void a_master_that_refuses_writes_hands_over_to_a_fenced_replica_if_there_is_no_other() {
-        SetSketch set = SetSketch.running(3).with(0, node -> node.diskError = "No space left on device");
+        SetFixture set = SetFixture.running(3).with(0, node -> node.diskError = "No space left on device");
         set.fenced = Set.of("cache-1");
         assertThat(switchoverTarget(set)).contains("cache-2");
 
@@ -109,7 +109,7 @@ final class PreferencesTest {
 
     @Test
     void a_terminating_master_hands_over_to_a_voter_that_is_being_scaled_away() {
-        SetSketch set = SetSketch.running(3).async().with(0, node -> node.shuttingDown = true);
+        SetFixture set = SetFixture.running(3).async().with(0, node -> node.shuttingDown = true);
         set.replicas = 1;
 
         assertThat(switchoverTarget(set)).contains("cache-1");
@@ -117,7 +117,7 @@ final class PreferencesTest {
 
     @Test
     void a_switchover_that_waits_does_not_keep_a_data_node_from_its_vote() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.switchoverTo = Optional.of("cache-1");
         CoordinatorState memory = StepUnderTest.watching(set).afterMiss(set.voter(1), set.now);

@@ -8,18 +8,18 @@ import static io.redisreplicaset.operator.failover.ElectionUnderTest.won;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import org.junit.jupiter.api.Test;
 
 /// The first election of a set whose first volume was restored from a VolumeSnapshot of a running replica.
 final class RestoredVolumeTest {
-    private final SetSketch set = SetSketch.justMade(3);
+    private final SetFixture set = SetFixture.newlyCreated(3);
 
     RestoredVolumeTest() {
         set.volumes = StorageKind.RESTORED_VOLUMES;
-        set.node(0).holds(4, 100).knows(set.groupOf(0, 7, 8)).promised(4);
+        set.node(0).holds(4, 100).withMarkerVoters(set.groupOf(0, 7, 8)).promised(4);
         set.node(0).intact = false;
     }
 
@@ -36,14 +36,14 @@ final class RestoredVolumeTest {
 
     @Test
     void the_empty_nodes_never_begin_without_it() {
-        set.with(0, NodeSketch::silent);
+        set.with(0, NodeFixture::silent);
 
         assertThat(lacking(forecast()).why()).contains("cache-0 with the data of the VolumeSnapshot");
     }
 
     @Test
     void it_does_not_begin_alone() {
-        set.with(1, NodeSketch::silent).with(2, NodeSketch::silent);
+        set.with(1, NodeFixture::silent).with(2, NodeFixture::silent);
 
         assertThat(lacking(forecast()).why()).startsWith("bootstrap waits for 2 nodes");
     }

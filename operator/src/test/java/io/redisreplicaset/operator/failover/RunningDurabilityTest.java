@@ -14,25 +14,25 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// While `spec.durability` and the data nodes differ, the status and the elections follow the master.
 final class RunningDurabilityTest {
-    private static SetSketch recorded(SetSketch set, Durability mode) {
+    private static SetFixture recorded(SetFixture set, Durability mode) {
         return set.record(record -> record.withDurability(Optional.of(mode)));
     }
 
-    private static SetSketch allKilled() {
-        SetSketch set = SetSketch.running(3).reserved(EPOCH);
+    private static SetFixture allKilled() {
+        SetFixture set = SetFixture.running(3).reserved(EPOCH);
         List.of(0, 1, 2).forEach(ordinal -> set.node(ordinal).startedAgain().promised(EPOCH));
         return set;
     }
 
-    private static SetSketch electing(Durability recorded, Durability ofWinner) {
-        SetSketch set = recorded(twoPromised(), recorded)
+    private static SetFixture electing(Durability recorded, Durability ofWinner) {
+        SetFixture set = recorded(twoPromised(), recorded)
                 .with(1, node -> node.holds(1, 101).runs(ofWinner));
         Attempt attempt = set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING);
         return set.record(record -> record.withAttempt(Optional.of(attempt)));
@@ -40,7 +40,7 @@ final class RunningDurabilityTest {
 
     @Test
     void writes_acknowledged_by_a_quorum_are_not_given_up_because_the_spec_says_async() {
-        SetSketch set = recorded(allKilled().async(), Durability.QUORUM);
+        SetFixture set = recorded(allKilled().async(), Durability.QUORUM);
 
         assertThat(lacking(failover(set)).isRisk()).isTrue();
     }
@@ -52,7 +52,7 @@ final class RunningDurabilityTest {
 
     @Test
     void among_equals_the_data_node_that_runs_the_wanted_mode_wins() {
-        SetSketch set = twoPromised()
+        SetFixture set = twoPromised()
                 .with(1, node -> node.runs(Durability.ASYNC))
                 .with(2, node -> node.runs(Durability.QUORUM));
 
@@ -61,14 +61,14 @@ final class RunningDurabilityTest {
 
     @Test
     void a_quorum_mode_is_recorded_before_its_master_can_acknowledge_a_write() {
-        SetSketch set = electing(Durability.ASYNC, Durability.QUORUM);
+        SetFixture set = electing(Durability.ASYNC, Durability.QUORUM);
 
         assertThat(StepUnderTest.of(set).requireSaved().durability()).contains(Durability.QUORUM);
     }
 
     @Test
     void the_status_says_async_as_soon_as_an_async_data_node_is_master() {
-        SetSketch set = electing(Durability.QUORUM, Durability.ASYNC).with(1, node -> node.revision = "older");
+        SetFixture set = electing(Durability.QUORUM, Durability.ASYNC).with(1, node -> node.revision = "older");
         set.record = StepUnderTest.of(set).requireSaved();
         assertThat(set.record.durability()).contains(Durability.QUORUM);
 
@@ -84,11 +84,11 @@ final class RunningDurabilityTest {
 
     @Test
     void a_record_that_names_another_mode_than_the_master_runs_is_corrected() {
-        SetSketch set = recorded(SetSketch.running(3), Durability.QUORUM).with(0, node -> node.runs(Durability.ASYNC));
+        SetFixture set = recorded(SetFixture.running(3), Durability.QUORUM).with(0, node -> node.runs(Durability.ASYNC));
 
         set.record = StepUnderTest.of(set).requireSaved();
 
         assertThat(set.record.durability()).contains(Durability.ASYNC);
-        assertThat(StepUnderTest.of(set).deeds()).isEmpty();
+        assertThat(StepUnderTest.of(set).effects()).isEmpty();
     }
 }

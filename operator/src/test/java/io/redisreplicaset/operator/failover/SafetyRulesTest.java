@@ -10,14 +10,14 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// A failover step that breaks a safety rule is never executed, whichever state produced it.
 final class SafetyRulesTest {
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
     private final List<String> disks = List.of("disk-0", "disk-1", "disk-2");
 
     private void promoting() {
@@ -29,7 +29,7 @@ final class SafetyRulesTest {
     private void check(Action... actions) {
         FailoverStep step = new FailoverStep(
                 List.of(actions),
-                CoordinatorState.fresh(SetSketch.COORDINATOR, SetSketch.NOW),
+                CoordinatorState.fresh(SetFixture.COORDINATOR, SetFixture.NOW),
                 Phase.RUNNING,
                 "a test");
         assertThat(SafetyRules.checked(set.view(), step)).isEqualTo(step);
@@ -46,14 +46,14 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void what_hurts_nobody_passes() {
+    void harmless_actions_pass() {
         check(
-                new Action.Follow("cache-1", 1, "cache-0", SetSketch.address(0)),
+                new Action.Follow("cache-1", 1, "cache-0", SetFixture.address(0)),
                 new Action.Pause("cache-0", 100),
                 new Action.Peers("cache-0", List.of()),
                 new Action.PollStatus("cache-0"),
                 new Action.CreateNode("cache-3", "r1"),
-                new Action.WaitUntil(SetSketch.NOW, "a test"));
+                new Action.WaitUntil(SetFixture.NOW, "a test"));
     }
 
     @Test
@@ -70,8 +70,8 @@ final class SafetyRulesTest {
     void refuses_a_record_that_forgets_an_epoch() {
         promoting();
 
-        refuses("the reserved epoch never goes down", save(SetSketch.running(3).record));
-        SetRecord untargeted = SetSketch.running(3)
+        refuses("the reserved epoch never goes down", save(SetFixture.running(3).record));
+        SetRecord untargeted = SetFixture.running(3)
                 .record
                 .withAttempt(Optional.of(set.attempt(2, FailoverKind.FAILOVER, FailoverStage.FENCING)));
         refuses("the targeted epoch never goes down", save(untargeted));
@@ -120,7 +120,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_promote_what_is_not_written() {
+    void refuses_a_promotion_that_is_not_recorded() {
         refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks));
 
         promoting();
@@ -156,10 +156,10 @@ final class SafetyRulesTest {
 
     @Test
     void the_only_node_may_go_where_its_disk_stays() {
-        SetSketch alone = SetSketch.running(1);
+        SetFixture alone = SetFixture.running(1);
         FailoverStep step = new FailoverStep(
                 List.of(new Action.DeleteNode("cache-0", "a test")),
-                CoordinatorState.fresh(SetSketch.COORDINATOR, SetSketch.NOW),
+                CoordinatorState.fresh(SetFixture.COORDINATOR, SetFixture.NOW),
                 Phase.UPDATING,
                 "a test");
 
@@ -169,7 +169,7 @@ final class SafetyRulesTest {
     }
 
     @Test
-    void refuses_to_delete_for_good_what_has_a_vote() {
+    void refuses_to_permanently_delete_a_voter() {
         check(new Action.DeleteNode("cache-2", "replaced"));
 
         set.replicas = 2;

@@ -5,27 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Runs one step of the failover state machine on a `SetSketch` and exposes the result to assertions.
+/// Runs one step of the failover state machine on a `SetFixture` and exposes the result to assertions.
 record StepUnderTest(FailoverStep step) {
     /// Runs the step as a coordinator that has been observing the set for an hour.
-    static StepUnderTest of(SetSketch set) {
+    static StepUnderTest of(SetFixture set) {
         return of(set, watching(set));
     }
 
-    static StepUnderTest of(SetSketch set, CoordinatorState memory) {
+    static StepUnderTest of(SetFixture set, CoordinatorState memory) {
         return new StepUnderTest(FailoverMachine.step(set.view(), memory));
     }
 
     /// The state of a coordinator that first observed the set's current record an hour ago.
-    static CoordinatorState watching(SetSketch set) {
-        Instant before = SetSketch.NOW.minusSeconds(3_600);
-        return CoordinatorState.fresh(SetSketch.COORDINATOR, before).observing(set.record, before);
+    static CoordinatorState watching(SetFixture set) {
+        Instant before = SetFixture.NOW.minusSeconds(3_600);
+        return CoordinatorState.fresh(SetFixture.COORDINATOR, before).observing(set.record, before);
     }
 
     <A extends Action> List<A> all(Class<A> kind) {
@@ -33,7 +33,7 @@ record StepUnderTest(FailoverStep step) {
     }
 
     /// All actions of the step except events and waits.
-    List<Action> deeds() {
+    List<Action> effects() {
         return step.actions().stream()
                 .filter(action -> !(action instanceof Action.Emit) && !(action instanceof Action.WaitUntil))
                 .toList();

@@ -71,7 +71,7 @@ final class PlainReasonTest {
     }
 
     @Test
-    void has_a_word_for_nothing_at_all() {
+    void null_has_a_default_message() {
         assertThat(PlainReason.of(null)).isEqualTo("No reason was given");
     }
 }

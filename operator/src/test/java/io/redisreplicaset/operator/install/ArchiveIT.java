@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.redisreplicaset.operator.FreePorts;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,7 +60,7 @@ final class ArchiveIT {
 
     @Test
     void a_sentinel_monitors_a_daemonized_node() throws Exception {
-        int port = FreePorts.inARow(2);
+        int port = FreePorts.findConsecutive(2);
         Files.writeString(shell.directory().resolve("sentinel.conf"), """
                 bind 127.0.0.1
                 port %d
@@ -68,12 +68,12 @@ final class ArchiveIT {
                 """.formatted(port + 1, port));
 
         shell.succeed("rrs-node --bind 127.0.0.1 --daemonize yes --pidfile node.pid --save '' --port " + port);
-        ProcessHandle node = ProcessHandle.of(NodeTalk.pid(port)).orElseThrow();
+        ProcessHandle node = ProcessHandle.of(TestNodeClient.pid(port)).orElseThrow();
 
         try (var sentinel = shell.start("exec rrs-sentinel sentinel.conf")) {
             Installation.awaitThat(
                     sentinel,
-                    () -> NodeTalk.ask(port + 1, "SENTINEL", "MASTER", "main")
+                    () -> TestNodeClient.ask(port + 1, "SENTINEL", "MASTER", "main")
                             .matches("(?s).* runid \\p{XDigit}{40} .*"));
         } finally {
             node.destroyForcibly();

@@ -31,7 +31,7 @@ final class ChartTest {
     private static final String POLICY_FILE = "endpointslice-policy.yaml";
 
     @Test
-    void is_found_good_by_helms_own_judgement() {
+    void passes_helm_lint() {
         LintResult result = new Helm(Manifests.CHART).lint().strict().call();
 
         assertThat(result.isFailed()).as("%s", result.getMessages()).isFalse();
@@ -80,7 +80,7 @@ final class ChartTest {
     }
 
     @Test
-    void stays_in_its_own_namespace_where_it_is_told_to() throws IOException {
+    void stays_in_its_own_namespace_with_namespace_scope() throws IOException {
         Manifests manifests = Manifests.ofChart("rbac: {scope: namespace}");
 
         assertThat(manifests.all("ClusterRole")).isEmpty();
@@ -206,7 +206,7 @@ final class ChartTest {
     }
 
     @Test
-    void has_a_disruption_budget_where_there_is_something_to_keep() throws IOException {
+    void has_a_disruption_budget_only_with_several_replicas() throws IOException {
         assertThat(Manifests.ofChart("replicaCount: 1").all("PodDisruptionBudget"))
                 .isEmpty();
         assertThat(Manifests.ofChart("").all("PodDisruptionBudget"))
@@ -216,7 +216,7 @@ final class ChartTest {
     }
 
     @Test
-    void monitors_where_it_is_told_to_the_pods_that_there_are() throws IOException {
+    void creates_pod_monitors_when_enabled() throws IOException {
         assertThat(Manifests.ofChart("").all("PodMonitor")).isEmpty();
         Manifests manifests = Manifests.ofChart("podMonitor: {enabled: true, labels: {release: prometheus}}");
 
@@ -235,7 +235,7 @@ final class ChartTest {
     }
 
     @Test
-    void serves_the_page_where_it_is_told_to_and_opens_no_port_for_it() throws IOException {
+    void serves_the_page_when_enabled_and_opens_no_port_for_it() throws IOException {
         Manifests manifests = Manifests.ofChart("page: {enabled: true}");
 
         assertThat(arguments(manifests)).contains("--page-port=8081");

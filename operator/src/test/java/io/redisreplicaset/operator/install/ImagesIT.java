@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.Minio;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -74,16 +74,16 @@ final class ImagesIT {
 
     @Test
     void the_data_node_uses_epoll_and_saves_a_snapshot() throws Exception {
-        int port = FreePorts.inARow(1);
+        int port = FreePorts.findConsecutive(1);
         String arguments = " --bind 127.0.0.1 --dir /data --port " + port;
 
         try (var node = Shell.in(directory).start("exec " + command("node") + arguments)) {
             await().atMost(ofMinutes(2))
                     .ignoreException(ConnectException.class)
-                    .until(() -> NodeTalk.ask(port, "SET", "key", "value").equals("OK"));
+                    .until(() -> TestNodeClient.ask(port, "SET", "key", "value").equals("OK"));
 
-            assertThat(NodeTalk.ask(port, "INFO", "server")).contains("multiplexing_api:epoll");
-            assertThat(NodeTalk.ask(port, "SAVE")).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(port, "INFO", "server")).contains("multiplexing_api:epoll");
+            assertThat(TestNodeClient.ask(port, "SAVE")).isEqualTo("OK");
             assertThat(node.output()).doesNotContain("/tmp");
         }
     }

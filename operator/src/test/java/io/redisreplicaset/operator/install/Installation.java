@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redisreplicaset.operator.FreePorts;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -21,24 +21,24 @@ final class Installation {
 
     /// @param rrsLocal a command that runs the set `cache` in the shell's `data` directory, on the port `$PORT`
     static void failsOver(Shell shell, String rrsLocal) throws Exception {
-        int port = FreePorts.inARow(PORTS);
+        int port = FreePorts.findConsecutive(PORTS);
         try (var set = shell.with("PORT", port).start(rrsLocal)) {
             awaitThat(set, () -> hasThreeVoters(shell.directory().resolve("data/cache/state.json")));
             // The default durability is asynchronous, so only a replicated write has to survive.
             awaitThat(set, () -> {
-                try (var client = NodeTalk.open(port)) {
-                    return NodeTalk.ask(client, "SET", "before", "kept").equals("OK")
-                            && NodeTalk.ask(client, "WAIT", "2", "5000").equals("2");
+                try (var client = TestNodeClient.open(port)) {
+                    return TestNodeClient.ask(client, "SET", "before", "kept").equals("OK")
+                            && TestNodeClient.ask(client, "WAIT", "2", "5000").equals("2");
                 }
             });
-            long master = NodeTalk.pid(port);
+            long master = TestNodeClient.pid(port);
 
             set.process().descendants().filter(node -> node.pid() == master).forEach(ProcessHandle::destroyForcibly);
 
             awaitThat(set, () -> set.output().contains("FailoverCompleted"));
-            awaitThat(set, () -> NodeTalk.ask(port, "SET", "after", "written").equals("OK"));
-            assertThat(NodeTalk.pid(port)).isNotEqualTo(master);
-            assertThat(NodeTalk.ask(port, "MGET", "before", "after")).isEqualTo("kept written");
+            awaitThat(set, () -> TestNodeClient.ask(port, "SET", "after", "written").equals("OK"));
+            assertThat(TestNodeClient.pid(port)).isNotEqualTo(master);
+            assertThat(TestNodeClient.ask(port, "MGET", "before", "after")).isEqualTo("kept written");
         }
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// on a missing metric silently never fires.
 final class MonitoringIT {
     private static final String NAME = "redisreplicaset-operator";
-    private static final Exported EXPORTED = new Exported();
+    private static final ExportedMetrics EXPORTED = new ExportedMetrics();
     private static Manifests chart;
 
     @BeforeAll
@@ -54,7 +54,7 @@ final class MonitoringIT {
     }
 
     private static String ofANode(Path directory) throws IOException {
-        int port = FreePorts.inARow(2);
+        int port = FreePorts.findConsecutive(2);
         String admin = String.valueOf(port + 1);
         RealNode node =
                 RealNode.start(directory, port, "set", "cache-0", "--admin-port", admin, "--admin-bind", "127.0.0.1");
@@ -95,14 +95,14 @@ final class MonitoringIT {
         assertThat(alerts())
                 .isNotEmpty()
                 .allSatisfy(
-                        alert -> assertThat(EXPORTED.lacks(alert.path("expr").asText()))
+                        alert -> assertThat(EXPORTED.missingFor(alert.path("expr").asText()))
                                 .as(alert.path("alert").asText())
                                 .isEmpty());
     }
 
     /// RrsWritesClosed is silent for a set that is read-only on purpose.
     @Test
-    void a_set_that_has_yielded_is_told_of() {
+    void a_set_that_has_yielded_raises_an_alert() {
         assertThat(alerts())
                 .anySatisfy(alert -> assertThat(alert.path("expr").asText()).contains("rrs_node_source_yielded"));
     }
@@ -116,21 +116,21 @@ final class MonitoringIT {
 
         assertThat(dashboard.findValuesAsText("expr"))
                 .isNotEmpty()
-                .allSatisfy(query -> assertThat(EXPORTED.lacks(query)).isEmpty());
+                .allSatisfy(query -> assertThat(EXPORTED.missingFor(query)).isEmpty());
         assertThat(dashboard.path("templating").findValuesAsText("query"))
                 .filteredOn(query -> query.startsWith("label_values("))
                 .isNotEmpty()
-                .allSatisfy(query -> assertThat(EXPORTED.lacks(query.replaceFirst(", (\\w+)\\)$", ") by ($1)")))
+                .allSatisfy(query -> assertThat(EXPORTED.missingFor(query.replaceFirst(", (\\w+)\\)$", ") by ($1)")))
                         .isEmpty());
     }
 
     @Test
-    void what_does_not_exist_is_found_out() {
-        assertThat(EXPORTED.lacks("rate(redis_commands_total[5m] offset 1m) > 0.5"))
+    void missing_metrics_and_labels_are_detected() {
+        assertThat(EXPORTED.missingFor("rate(redis_commands_total[5m] offset 1m) > 0.5"))
                 .containsExactly("redis_commands_total");
-        assertThat(EXPORTED.lacks("sum by (shard) (rrs_node_keys{set=\"$set\"})"))
+        assertThat(EXPORTED.missingFor("sum by (shard) (rrs_node_keys{set=\"$set\"})"))
                 .containsExactlyInAnyOrder("shard", "rrs_node_keys{set}");
-        assertThat(EXPORTED.lacks("rrs_operator_events_total{reason=~\"DataLost|DataGone\"}"))
+        assertThat(EXPORTED.missingFor("rrs_operator_events_total{reason=~\"DataLost|DataGone\"}"))
                 .containsExactly("rrs_operator_events_total{reason=DataGone}");
     }
 

@@ -63,7 +63,7 @@ final class OlmBundleTest {
     }
 
     @Test
-    void the_operator_may_watch_the_hosts() throws IOException {
+    void the_operator_may_watch_kubernetes_nodes() throws IOException {
         assertThat(install(Manifests.ofChart("")).at("/spec/clusterPermissions").findValues("resources"))
                 .anyMatch(resources -> resources.toString().contains("\"nodes\""));
     }

@@ -42,7 +42,7 @@ final class PushIT {
                                 .exitCode()
                         == 0,
                 "needs the Debian packages skopeo and docker-registry");
-        host = "127.0.0.1:" + FreePorts.inARow(1);
+        host = "127.0.0.1:" + FreePorts.findConsecutive(1);
         Files.writeString(
                 directory.resolve("htpasswd"),
                 "user:" + OpenBSDBCrypt.generate(PASSWORD.toCharArray(), new byte[16], 4) + "\n");

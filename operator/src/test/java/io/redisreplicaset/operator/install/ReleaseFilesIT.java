@@ -52,7 +52,7 @@ final class ReleaseFilesIT {
     }
 
     @Test
-    void one_name_leads_to_an_image_for_each_kind_of_machine() throws Exception {
+    void the_index_has_an_image_for_each_architecture() throws Exception {
         succeed(IMAGE.replace("$1", "arm64") + IMAGE.replace("$1", "amd64"));
 
         String name = succeed("$CONFIG/image/index both.tar arm64.tar amd64.tar && tar -xf both.tar");

@@ -67,14 +67,14 @@ final class FrameworkConnections implements AutoCloseable {
     private Connection connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         sockets.add(socket);
-        socket.setSoTimeout((int) RunningSet.PATIENCE.toMillis());
+        socket.setSoTimeout((int) RunningSet.TIMEOUT.toMillis());
         return new Connection(
                 socket, new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)));
     }
 
     private void awaitBlockedWorkers() {
         await("workers that are blocked on the master")
-                .atMost(RunningSet.PATIENCE)
+                .atMost(RunningSet.TIMEOUT)
                 .until(() -> {
                     producer.send("CLIENT LIST", "ECHO listed");
                     int blocked = 0;

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A small tmpfs that a test can fill completely. Mounting needs root; without it the test is skipped.
 public final class FullDisk implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private final Path directory;
 
@@ -21,18 +21,18 @@ public final class FullDisk implements AutoCloseable {
     public static FullDisk at(Path directory) throws IOException {
         Files.createDirectories(directory);
         assumeTrue(
-                ends("mount", "-t", "tmpfs", "-o", "size=8m", "tmpfs", directory.toString()),
+                runsSuccessfully("mount", "-t", "tmpfs", "-o", "size=8m", "tmpfs", directory.toString()),
                 "this user may not mount a file system of its own");
         return new FullDisk(directory);
     }
 
-    private static boolean ends(String... command) throws IOException {
+    private static boolean runsSuccessfully(String... command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
+            return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException(String.join(" ", command) + " was not waited for", stopped);
@@ -41,8 +41,8 @@ public final class FullDisk implements AutoCloseable {
 
     /// Uses up all free space.
     void fill() throws IOException {
-        boolean hadRoom = ends("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=4k");
-        if (hadRoom) {
+        boolean hadSpace = runsSuccessfully("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=4k");
+        if (hadSpace) {
             throw new AssertionError("the disk at " + directory + " has no end");
         }
     }
@@ -50,7 +50,7 @@ public final class FullDisk implements AutoCloseable {
     @Override
     public void close() throws IOException {
         // A lazy unmount succeeds even if an exiting process still has a file open.
-        boolean isUnmounted = ends("umount", "--lazy", directory.toString());
+        boolean isUnmounted = runsSuccessfully("umount", "--lazy", directory.toString());
         if (!isUnmounted) {
             throw new AssertionError("could not unmount " + directory);
         }

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,12 +46,12 @@ final class LocalConfigIT {
         assertThat(set.dataDirectory().resolve("cache-1.log")).doesNotExist();
 
         set.save(RunningSet.spec(3, TAKEN));
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
     }
 
     @Test
     void one_replica_of_a_running_set_finds_out_and_the_others_are_not_touched() throws IOException {
-        RunningSet set = start(RunningSet.spec(3)).awaitWhole(3);
+        RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         String tried = set.master().equals("cache-2") ? "cache-1" : "cache-2";
         List<Long> before = set.nodePids();
         long ofTried = set.pidOf(tried);
@@ -59,8 +59,8 @@ final class LocalConfigIT {
         set.save(RunningSet.spec(3, REFUSED));
         set.awaitPrinted(tried + " refuses spec.config[appendfsync]");
         set.save(RunningSet.spec(3, TAKEN));
-        await().atMost(RunningSet.PATIENCE)
-                .until(() -> NodeTalk.ask(set.port(), "CONFIG", "GET", "repl-backlog-size")
+        await().atMost(RunningSet.TIMEOUT)
+                .until(() -> TestNodeClient.ask(set.port(), "CONFIG", "GET", "repl-backlog-size")
                         .endsWith(" 2097152"));
         assertThat(set.nodePids()).containsExactlyInAnyOrderElementsOf(before);
 
@@ -73,25 +73,25 @@ final class LocalConfigIT {
 
         set.save(RunningSet.spec(3, TAKEN));
         set.awaitPrinted("RollingUpdateCompleted");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
     }
 
     @Test
     void keyspace_events_and_scripts_outlast_every_process_and_other_changes_raise_a_warning() throws IOException {
-        RunningSet set = start(RunningSet.spec(3)).awaitWhole(3);
+        RunningSet set = start(RunningSet.spec(3)).awaitHealthy(3);
         List<Long> before = set.nodePids();
-        NodeTalk.ask(set.port(), "CONFIG", "SET", "notify-keyspace-events", "Egx", "timeout", "4711");
-        String digest = NodeTalk.ask(set.port(), "SCRIPT", "LOAD", "return 'kept'");
+        TestNodeClient.ask(set.port(), "CONFIG", "SET", "notify-keyspace-events", "Egx", "timeout", "4711");
+        String digest = TestNodeClient.ask(set.port(), "SCRIPT", "LOAD", "return 'kept'");
         set.awaitPrinted("put it into spec.config: 'timeout'");
 
         set.save(RunningSet.spec(3, "config: {databases: 8}"));
         set.awaitPrinted("RollingUpdateCompleted");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
 
         assertThat(set.nodePids()).doesNotContainAnyElementsOf(before);
-        assertThat(NodeTalk.ask(set.port(), "CONFIG", "GET", "notify-keyspace-events"))
+        assertThat(TestNodeClient.ask(set.port(), "CONFIG", "GET", "notify-keyspace-events"))
                 .endsWith(" gxE");
-        assertThat(NodeTalk.ask(set.port(), "EVALSHA", digest, "0")).isEqualTo("kept");
+        assertThat(TestNodeClient.ask(set.port(), "EVALSHA", digest, "0")).isEqualTo("kept");
         assertThat(set.printed())
                 .filteredOn(line -> line.contains("RuntimeChangeDetected"))
                 .singleElement()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,8 +35,8 @@ final class LocalDurabilityIT {
 
     @BeforeEach
     void whole() {
-        set.awaitWhole(3);
-        set.forget();
+        set.awaitHealthy(3);
+        set.skipOutput();
     }
 
     @Test
@@ -49,7 +49,7 @@ final class LocalDurabilityIT {
             UnixSignal.KILL.to(set.pidOf(killed));
             set.awaitThat("another master", () -> !set.master().equals(killed));
             awaitWrites(writer);
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
         }
 
         assertThat(writer.lost()).isEmpty();
@@ -71,7 +71,7 @@ final class LocalDurabilityIT {
             UnixSignal.CONT.to(pid);
         }
         awaitWrites(writer);
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
 
         assertThat(writer.lost()).isEmpty();
     }
@@ -88,14 +88,14 @@ final class LocalDurabilityIT {
 
         set.awaitPrinted("spec.config[tcp-backlog]: takes effect only at startup");
         set.awaitPrinted("RollingUpdateCompleted");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         awaitWrites(writer);
         assertThat(writer.lost()).isEmpty();
         assertThat(set.nodePids()).hasSize(3).doesNotContainAnyElementsOf(before);
         assertThat(set.status().revision()).isNotEqualTo(then.revision());
         assertThat(set.status().updatedReplicas()).isEqualTo(3);
         for (String node : List.of("cache-0", "cache-1", "cache-2")) {
-            assertThat(NodeTalk.ask(set.nodePort(node), "CONFIG", "GET", "tcp-backlog"))
+            assertThat(TestNodeClient.ask(set.nodePort(node), "CONFIG", "GET", "tcp-backlog"))
                     .isEqualTo("tcp-backlog 600");
         }
         assertThat(set.warnings()).isEmpty();

@@ -13,7 +13,7 @@ final class LocalFolderTest {
     private Path parent;
 
     @Test
-    void a_folder_that_nobody_has_used_is_new() throws Exception {
+    void an_unused_directory_is_new() throws Exception {
         assertThat(isNew()).isTrue();
     }
 

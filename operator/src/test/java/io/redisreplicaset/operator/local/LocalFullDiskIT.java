@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.UnixSignal;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ final class LocalFullDiskIT {
     private void write(RunningSet set, String key) {
         set.awaitThat("a write that is accepted", () -> {
             try {
-                return NodeTalk.ask(set.port(), "SET", key, "x".repeat(10_000)).equals("OK");
+                return TestNodeClient.ask(set.port(), "SET", key, "x".repeat(10_000)).equals("OK");
             } catch (IOException notNow) {
                 return false;
             }
@@ -31,7 +31,7 @@ final class LocalFullDiskIT {
         try (FullDisk disk = FullDisk.at(directory.resolve("data/cache/cache-0"))) {
             RunningSet set = RunningSet.start(directory, RunningSet.spec(3, SAVES_SOON));
             try {
-                set.awaitWhole(3);
+                set.awaitHealthy(3);
                 assertThat(set.master()).isEqualTo("cache-0");
                 disk.fill();
 
@@ -49,12 +49,12 @@ final class LocalFullDiskIT {
     }
 
     @Test
-    void a_master_that_dies_is_succeeded_although_there_is_no_room_for_anything()
+    void failover_works_although_every_disk_is_full()
             throws IOException, InterruptedException {
         try (FullDisk disk = FullDisk.at(directory.resolve("data"))) {
             RunningSet set = RunningSet.start(directory, RunningSet.spec(3, "durability: Quorum"));
             try {
-                set.awaitWhole(3);
+                set.awaitHealthy(3);
                 write(set, "key");
                 disk.fill();
 
@@ -62,7 +62,7 @@ final class LocalFullDiskIT {
 
                 set.awaitThat("another master", () -> !set.master().equals("cache-0"));
                 write(set, "other");
-                set.awaitWhole(3);
+                set.awaitHealthy(3);
             } finally {
                 set.stop();
             }

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.ConditionStatus;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -16,11 +16,11 @@ final class LocalFullMemoryIT {
             throws IOException, InterruptedException {
         RunningSet set = RunningSet.start(directory, RunningSet.spec(2, "config: {maxmemory: 32mb}"));
         try {
-            set.awaitWhole(2);
+            set.awaitHealthy(2);
             for (int key = 0; key < 8; key++) {
-                NodeTalk.ask(set.port(), "SETRANGE", "key" + key, "6000000", "x");
+                TestNodeClient.ask(set.port(), "SETRANGE", "key" + key, "6000000", "x");
             }
-            assertThat(NodeTalk.ask(set.port(), "SET", "more", "x")).contains("OOM");
+            assertThat(TestNodeClient.ask(set.port(), "SET", "more", "x")).contains("OOM");
 
             set.awaitPrinted("Raise maxmemory in spec.config, for example to 48mb");
             assertThat(has(set, "MemoryAvailable", ConditionStatus.FALSE)).isTrue();
@@ -29,7 +29,7 @@ final class LocalFullMemoryIT {
             set.save(RunningSet.spec(2, "config: {maxmemory: 48mb}"));
 
             set.awaitThat("MemoryAvailable", () -> has(set, "MemoryAvailable", ConditionStatus.TRUE));
-            assertThat(NodeTalk.ask(set.port(), "SET", "more", "x")).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(set.port(), "SET", "more", "x")).isEqualTo("OK");
             assertThat(set.warnings())
                     .filteredOn(line -> line.contains("MemoryFull"))
                     .hasSize(1);

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ final class LocalHibernationIT {
         RunningSet set = RunningSet.start(directory, spec(false));
         Writer writer = new Writer(set.port(), "kept");
         try {
-            set.awaitWhole(3).awaitThat("writes", () -> writer.accepted() > 100);
-            assertThat(NodeTalk.status(set.nodePort(set.master()), set.password())
+            set.awaitHealthy(3).awaitThat("writes", () -> writer.accepted() > 100);
+            assertThat(TestNodeClient.status(set.nodePort(set.master()), set.password())
                             .whole("diskBytes"))
                     .isPositive();
 
@@ -31,7 +31,7 @@ final class LocalHibernationIT {
             set.awaitThat("hibernation", () -> set.status().phase() == Phase.HIBERNATED);
             assertThat(set.nodePids()).isEmpty();
             set.save(spec(false));
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
 
             assertThat(writer.lost()).isEmpty();
             assertThat(set.status().lastDataLoss()).isNull();

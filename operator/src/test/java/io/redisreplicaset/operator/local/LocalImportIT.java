@@ -3,13 +3,13 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.FreePorts;
-import io.redisreplicaset.operator.MovingWriters;
+import io.redisreplicaset.operator.CutOverWriters;
 import io.redisreplicaset.operator.RealRedis;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,31 +37,31 @@ final class LocalImportIT {
 
     @Test
     void neither_a_source_that_is_added_nor_one_that_comes_back_empty_costs_the_set_its_data() throws IOException {
-        try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.inARow(1))) {
+        try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             redis.ask("SET", "theirs", "1");
-            RunningSet set = start("set", RunningSet.spec(1)).awaitWhole(1);
+            RunningSet set = start("set", RunningSet.spec(1)).awaitHealthy(1);
             awaitReply(set, "OK", "SET", "ours", "1");
 
             set.save(spec(1, redis.port(), "replace-data: guessed"));
             set.awaitPrinted("got 'guessed'");
             awaitState(set, SourceState.HOLDS_DATA);
-            assertThat(NodeTalk.ask(set.port(), "INCR", "ours")).isEqualTo("2");
+            assertThat(TestNodeClient.ask(set.port(), "INCR", "ours")).isEqualTo("2");
 
             set.save(spec(1, redis.port(), "replace-data: '" + dataName(set) + "'"));
             awaitReply(set, "(nil) 1", "MGET", "ours", "theirs");
             awaitState(set, SourceState.FOLLOWING);
-            assertThat(NodeTalk.ask(set.port(), "INFO", "replication"))
+            assertThat(TestNodeClient.ask(set.port(), "INFO", "replication"))
                     .contains("role:slave", "master_port:" + redis.port(), "master_link_status:up");
-            assertThat(NodeTalk.ask(set.port(), "ROLE")).startsWith("slave 127.0.0.1 " + redis.port() + " connected");
+            assertThat(TestNodeClient.ask(set.port(), "ROLE")).startsWith("slave 127.0.0.1 " + redis.port() + " connected");
 
             redis.killAndStart();
             awaitState(set, SourceState.DIVERGED);
-            assertThat(NodeTalk.ask(set.port(), "INFO", "replication")).contains("master_link_status:down");
+            assertThat(TestNodeClient.ask(set.port(), "INFO", "replication")).contains("master_link_status:down");
             redis.kill();
             set.awaitPrinted("can't be reached");
             set.save(RunningSet.spec(1));
             awaitState(set, SourceState.DETACHED);
-            assertThat(NodeTalk.ask(set.port(), "INCR", "theirs")).startsWith("-READONLY");
+            assertThat(TestNodeClient.ask(set.port(), "INCR", "theirs")).startsWith("-READONLY");
 
             set.save(spec(1, redis.port(), "cutover: 'force:" + dataName(set) + "'"));
             awaitReply(set, "2", "INCR", "theirs");
@@ -71,7 +71,7 @@ final class LocalImportIT {
     @Test
     void a_cut_over_that_is_changed_to_safe_closes_the_source_and_one_that_finds_it_closed_does_not_give_up()
             throws IOException {
-        try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.inARow(1))) {
+        try (RealRedis redis = new RealRedis(directory.resolve("redis"), FreePorts.findConsecutive(1))) {
             RunningSet set = start("set", spec(1, redis.port()));
             awaitState(set, SourceState.FOLLOWING);
             redis.ask("ACL", "SETUSER", "default", "-psync", "-sync");
@@ -99,7 +99,7 @@ final class LocalImportIT {
     void a_set_takes_over_from_another_one_and_gives_the_writes_back() throws IOException {
         RunningSet east = start("east", RunningSet.spec(2));
         RunningSet west = start("west", spec(1, east.port()));
-        east.awaitWhole(2);
+        east.awaitHealthy(2);
         awaitState(west, SourceState.FOLLOWING);
 
         // A switchover in the source set sends an epoch marker down the replication stream.
@@ -107,37 +107,37 @@ final class LocalImportIT {
         east.save(RunningSet.spec(2, List.of("redisreplicaset.io/switchover-to: " + next)));
         east.awaitThat("another master", () -> east.master().equals(next));
         east.save(RunningSet.spec(2));
-        east.awaitWhole(2);
+        east.awaitHealthy(2);
         awaitReply(east, "OK", "SET", "before", "1");
         moveWrites(east, west, spec(1, east.port(), "cutover: safe"));
 
         long epoch = east.status().masterEpoch();
         UnixSignal.KILL.to(east.pidOf(east.master()));
         east.awaitThat("a later master", () -> east.status().masterEpoch() > epoch);
-        east.awaitWhole(2);
+        east.awaitHealthy(2);
         awaitReply(east, "-READONLY This set was cut over to another one", "SET", "late", "1");
 
-        NodeTalk.ask(west.port(), "FLUSHALL");
-        NodeTalk.ask(west.port(), "SET", "between", "1");
+        TestNodeClient.ask(west.port(), "FLUSHALL");
+        TestNodeClient.ask(west.port(), "SET", "between", "1");
         east.save(spec(2, west.port(), "replace-data: '" + dataName(east) + "'"));
         awaitReply(east, "(nil) 1", "MGET", "before", "between");
-        east.awaitWhole(2);
+        east.awaitHealthy(2);
         moveWrites(west, east, spec(2, west.port(), "cutover: safe"));
     }
 
     private static void moveWrites(RunningSet from, RunningSet to, String cuttingOver) throws IOException {
-        try (var writers = new MovingWriters(() -> NodeTalk.open(from.port()), () -> NodeTalk.open(to.port()))) {
+        try (var writers = new CutOverWriters(() -> TestNodeClient.open(from.port()), () -> TestNodeClient.open(to.port()))) {
             from.awaitThat("writes", () -> writers.accepted() > 200);
             int failures = 0;
-            to.forget();
+            to.skipOutput();
             to.save(cuttingOver);
             // A cut-over may be aborted on a stalling machine. Saving the spec file requests it again.
             while (!hasCutOver(to)) {
                 assertThat(++failures).as(to.toString()).isLessThan(10);
-                to.forget();
+                to.skipOutput();
                 to.save(cuttingOver + "# " + failures + "\n");
             }
-            writers.verify(() -> NodeTalk.open(to.port()));
+            writers.verify(() -> TestNodeClient.open(to.port()));
         }
         awaitState(from, SourceState.YIELDED);
     }
@@ -175,8 +175,8 @@ final class LocalImportIT {
     private static void awaitStatusOfNode(RunningSet set, String words) {
         set.awaitThat(words, () -> {
             try (NodeConnection open = NodeConnection.open(
-                    "127.0.0.1", set.nodePort("cache-0"), List.of(set.password()), RunningSet.PATIENCE)) {
-                return NodeTalk.ask(open, "REPLICASET", "STATUS").contains(words);
+                    "127.0.0.1", set.nodePort("cache-0"), List.of(set.password()), RunningSet.TIMEOUT)) {
+                return TestNodeClient.ask(open, "REPLICASET", "STATUS").contains(words);
             } catch (IOException notYet) {
                 return false;
             }
@@ -186,7 +186,7 @@ final class LocalImportIT {
     private static void awaitReply(RunningSet set, String reply, String... words) {
         set.awaitThat(reply, () -> {
             try {
-                return NodeTalk.ask(set.port(), words).equals(reply);
+                return TestNodeClient.ask(set.port(), words).equals(reply);
             } catch (IOException notYet) {
                 return false;
             }

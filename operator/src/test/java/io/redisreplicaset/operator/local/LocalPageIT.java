@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.CommittedFile;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.page.Browser;
-import io.redisreplicaset.operator.page.PageVisit;
+import io.redisreplicaset.operator.page.PageClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +48,10 @@ final class LocalPageIT {
 
     @Test
     void each_button_brings_a_failover_that_the_page_explains() throws IOException {
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         browser.open(address());
         browser.awaitText(card(set.master()), "master", "open", "memory", "B of ");
-        assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
+        assertThat(TestNodeClient.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
 
         freezeTheMaster();
         killTheMaster();
@@ -60,9 +60,9 @@ final class LocalPageIT {
         press(cut, "reconnect");
         awaitReplica(cut);
 
-        assertThat(NodeTalk.ask(set.nodePort(cut), "GET", "greeting")).isEqualTo("again");
+        assertThat(TestNodeClient.ask(set.nodePort(cut), "GET", "greeting")).isEqualTo("again");
         assertThat(browser.errors()).isEmpty();
-        assertThat(new PageVisit(address()).frame("").toString()).doesNotContain(set.password());
+        assertThat(new PageClient(address()).frame("").toString()).doesNotContain(set.password());
         browser.open(address().replace("127.0.0.1", "rebound.test"));
         browser.awaitText("body", "Host: wanted localhost");
         noFrozenNodeOutlivesAKill();
@@ -100,13 +100,13 @@ final class LocalPageIT {
         press(old, "cut-off");
 
         awaitFailoverFrom(old);
-        assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "again")).isEqualTo("OK");
+        assertThat(TestNodeClient.ask(set.port(), "SET", "greeting", "again")).isEqualTo("OK");
         browser.awaitText(card(old), "cut off", "has stopped accepting writes");
         browser.awaitText("#now", "2 of 3 nodes serve", "0 B");
         // The partitioned master is still running and knows neither the new master nor the new value.
-        assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication"))
+        assertThat(TestNodeClient.ask(set.nodePort(old), "INFO", "replication"))
                 .contains("role:master", "connected_slaves:0");
-        assertThat(NodeTalk.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
+        assertThat(TestNodeClient.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
         return old;
     }
 
@@ -115,16 +115,16 @@ final class LocalPageIT {
                 .flatMap(pid -> ProcessHandle.of(pid).stream())
                 .toList();
         long pid = set.pidOf("cache-1");
-        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/freeze"))
+        assertThat(new PageClient(address()).answer("POST /nodes/cache-1/freeze"))
                 .contains(" 200 ");
-        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/cut-off"))
+        assertThat(new PageClient(address()).answer("POST /nodes/cache-1/cut-off"))
                 .contains(" 409 ");
         set.awaitThat("a stopped process", () -> isStopped(pid));
 
         ProcessHandle.of(set.pid()).orElseThrow().destroyForcibly();
 
         try {
-            await().atMost(RunningSet.PATIENCE).until(() -> !isStopped(pid));
+            await().atMost(RunningSet.TIMEOUT).until(() -> !isStopped(pid));
         } finally {
             nodes.forEach(ProcessHandle::destroyForcibly);
         }
@@ -148,7 +148,7 @@ final class LocalPageIT {
     }
 
     private void awaitReplica(String node) {
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         browser.awaitText(card(node), "replica", "follows " + set.master(), "0 B");
     }
 

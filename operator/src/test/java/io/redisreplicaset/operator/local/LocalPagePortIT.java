@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 final class LocalPagePortIT {
-    private final int port = FreePorts.inARow(3);
+    private final int port = FreePorts.findConsecutive(3);
 
     private PageServer open(int firstNode, OptionalInt page) throws LocalRunException {
         LocalOptions options =

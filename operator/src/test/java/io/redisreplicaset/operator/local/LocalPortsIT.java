@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.redisreplicaset.operator.FreePorts;
-import io.redisreplicaset.operator.node.ProvenNode;
+import io.redisreplicaset.operator.node.FakeNodeLogin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,8 +22,8 @@ final class LocalPortsIT {
     private static final LocalPorts.Owner OWNER = new LocalPorts.Owner("ours", "secret");
     private static final String OURS = "*4\r\n$5\r\nsetId\r\n$4\r\nours\r\n$4\r\nname\r\n$7\r\ncache-0\r\n";
 
-    private final int port = FreePorts.inARow(130);
-    private final QuietDisplay display = new QuietDisplay();
+    private final int port = FreePorts.findConsecutive(130);
+    private final RecordingDisplay display = new RecordingDisplay();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final LocalPorts ports = new LocalPorts(new LocalOptions(
             Path.of("f"), Path.of("d"), port, port + 1, port + 10, OptionalInt.empty(), Path.of("rrs-node")));
@@ -33,9 +33,9 @@ final class LocalPortsIT {
         try (ServerSocket node = answering(OURS)) {
             assertThat(node.isBound()).isTrue();
 
-            assertThatCode(() -> ports.claim(3, OWNER, display, stopping)).doesNotThrowAnyException();
+            assertThatCode(() -> ports.awaitFree(3, OWNER, display, stopping)).doesNotThrowAnyException();
         }
-        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to exit");
+        assertThat(display.printed).containsExactly("Waiting for the nodes of an earlier run to exit");
     }
 
     @Test
@@ -43,9 +43,9 @@ final class LocalPortsIT {
         try (ServerSocket node = answering("", OURS)) {
             assertThat(node.isBound()).isTrue();
 
-            assertThatCode(() -> ports.claim(3, OWNER, display, stopping)).doesNotThrowAnyException();
+            assertThatCode(() -> ports.awaitFree(3, OWNER, display, stopping)).doesNotThrowAnyException();
         }
-        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to exit");
+        assertThat(display.printed).containsExactly("Waiting for the nodes of an earlier run to exit");
     }
 
     @Test
@@ -53,7 +53,7 @@ final class LocalPortsIT {
         try (ServerSocket mute = answering("")) {
             assertThat(problem()).contains(String.valueOf(mute.getLocalPort()));
         }
-        assertThat(display.said).isEmpty();
+        assertThat(display.printed).isEmpty();
     }
 
     @Test
@@ -61,11 +61,11 @@ final class LocalPortsIT {
         try (ServerSocket node = answering("*2\r\n$5\r\nsetId\r\n$6\r\ntheirs\r\n")) {
             assertThat(problem()).contains(String.valueOf(node.getLocalPort()));
         }
-        assertThat(display.said).isEmpty();
+        assertThat(display.printed).isEmpty();
     }
 
     @Test
-    void who_does_not_speak_the_protocol_is_not() throws IOException {
+    void a_server_of_another_protocol_is_not_waited_for() throws IOException {
         try (ServerSocket web = answering("HTTP/1.1 400 Bad Request\r\n\r\n")) {
             assertThat(problem()).contains(String.valueOf(web.getLocalPort()));
         }
@@ -76,13 +76,13 @@ final class LocalPortsIT {
         stopping.countDown();
         try (ServerSocket node = answering(OURS)) {
             assertThat(node.isBound()).isTrue();
-            assertThatCode(() -> ports.claim(3, OWNER, display, stopping)).doesNotThrowAnyException();
+            assertThatCode(() -> ports.awaitFree(3, OWNER, display, stopping)).doesNotThrowAnyException();
         }
     }
 
     private String problem() {
         LocalRunException problem =
-                catchThrowableOfType(LocalRunException.class, () -> ports.claim(3, OWNER, display, stopping));
+                catchThrowableOfType(LocalRunException.class, () -> ports.awaitFree(3, OWNER, display, stopping));
         return String.valueOf(problem.getMessage());
     }
 
@@ -96,26 +96,26 @@ final class LocalPortsIT {
         return server;
     }
 
-    private static String heard(Socket client) throws IOException {
+    private static String receive(Socket client) throws IOException {
         byte[] bytes = new byte[1024];
         int length = client.getInputStream().read(bytes);
         return new String(bytes, 0, Math.max(0, length), StandardCharsets.US_ASCII);
     }
 
-    private static void say(Socket client, String text) throws IOException {
+    private static void send(Socket client, String text) throws IOException {
         client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private void answer(ServerSocket server, List<String> replies) {
         int answered = 0;
-        while (display.said.isEmpty() && !server.isClosed()) {
+        while (display.printed.isEmpty() && !server.isClosed()) {
             try (Socket client = server.accept()) {
                 String address = "127.0.0.1:" + server.getLocalPort();
-                say(client, ProvenNode.answer(heard(client), address, OWNER.password()));
-                heard(client);
-                say(client, "+OK\r\n");
-                heard(client);
-                say(client, replies.get(Math.min(answered, replies.size() - 1)));
+                send(client, FakeNodeLogin.answer(receive(client), address, OWNER.password()));
+                receive(client);
+                send(client, "+OK\r\n");
+                receive(client);
+                send(client, replies.get(Math.min(answered, replies.size() - 1)));
                 answered++;
             } catch (IOException nobodyAsked) {
                 // No client has connected yet, or it has disconnected.

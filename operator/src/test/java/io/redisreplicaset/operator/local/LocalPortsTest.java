@@ -30,7 +30,7 @@ final class LocalPortsTest {
             7061  | 7001  | 7010  | --node-port 7010: 7061 is a node's Sentinel port
             7115  | 7001  | 7010  | --node-port 7010: nodes use 7010 to 7018 and 7110 to 7118, which conflicts with port 7115
             """)
-    void a_port_that_cannot_be_is_told_with_its_option(int master, int replica, int node, String message) {
+    void an_invalid_port_is_reported_with_its_option(int master, int replica, int node, String message) {
         assertThat(catchThrowableOfType(
                         LocalRunException.class,
                         () -> ports(master, replica, node).check()))

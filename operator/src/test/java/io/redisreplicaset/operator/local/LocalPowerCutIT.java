@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,12 +40,12 @@ final class LocalPowerCutIT {
         RunningSet set = RunningSet.start(directory, spec("Quorum"));
         List<Writer> writers = new ArrayList<>();
         try {
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
             writers.add(new Writer(set.port(), "first"));
             awaitWrites(set, writers);
             set.save(spec("QuorumFsync"));
             set.awaitPrinted("RollingUpdateCompleted");
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
             while (writers.size() < WRITERS) {
                 writers.add(new Writer(set.port(), "writer" + writers.size()));
             }
@@ -55,7 +55,7 @@ final class LocalPowerCutIT {
                 killAll(set);
             }
 
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
             for (Writer writer : writers) {
                 writer.stop();
             }
@@ -83,10 +83,10 @@ final class LocalPowerCutIT {
                         "persistence: {enabled: true, size: 1Gi}",
                         "config: {appendonly: \"yes\", appendfsync: everysec}"));
         try {
-            set.awaitWhole(3);
+            set.awaitHealthy(3);
             for (int round = 0; round < EVERYSEC_ROUNDS; round++) {
                 Writer writer = killAllUnderWrites(set, "round" + round);
-                set.awaitWhole(3);
+                set.awaitHealthy(3);
 
                 List<String> lost = writer.lost();
                 assertThat(writer.spanOf(lost)).isLessThanOrEqualTo(SECOND);
@@ -113,7 +113,7 @@ final class LocalPowerCutIT {
 
     private static boolean diskIsIdle(RunningSet set) {
         try {
-            return NodeTalk.ask(set.port(), "INFO", "persistence").contains("aof_pending_bio_fsync:0");
+            return TestNodeClient.ask(set.port(), "INFO", "persistence").contains("aof_pending_bio_fsync:0");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,7 +10,7 @@ import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,11 +47,11 @@ final class LocalRunIT {
     }
 
     @BeforeEach
-    void mend() throws IOException {
+    void resetSet() throws IOException {
         set.save(RunningSet.spec(3));
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         set.awaitThat("a star again", () -> upstreams().equals(star(3)));
-        set.forget();
+        set.skipOutput();
     }
 
     @Test
@@ -59,34 +59,34 @@ final class LocalRunIT {
         writeToAll("greeting", "hello", 2);
 
         for (int connection = 0; connection < 4; connection++) {
-            assertThat(NodeTalk.ask(set.replicaPort(), "GET", "greeting")).isEqualTo("hello");
+            assertThat(TestNodeClient.ask(set.replicaPort(), "GET", "greeting")).isEqualTo("hello");
         }
-        assertThat(NodeTalk.ask(set.replicaPort(), "SET", "greeting", "no")).startsWith("-READONLY");
+        assertThat(TestNodeClient.ask(set.replicaPort(), "SET", "greeting", "no")).startsWith("-READONLY");
     }
 
     @Test
-    void each_node_tells_as_a_sentinel_who_is_master() throws IOException {
+    void each_node_reports_the_master_on_its_sentinel_port() throws IOException {
         int master = set.nodePort(set.master()) + LocalOptions.MASTER_PORT_OFFSET;
 
         for (int ordinal = 0; ordinal < 3; ordinal++) {
             int port = set.nodePort("cache-" + ordinal) + LocalOptions.SENTINEL_OFFSET;
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(NodeTalk.ask(port, "INFO", "sentinel"))
+                    .untilAsserted(() -> assertThat(TestNodeClient.ask(port, "INFO", "sentinel"))
                             .contains("name=cache,status=ok,address=127.0.0.1:" + master + ","));
         }
     }
 
     @Test
     void it_is_shown_in_the_columns_of_kubectl_with_its_nodes() {
-        set.lookBack();
+        set.rewindOutput();
         assertThat(set.printed())
                 .anyMatch(line -> line.matches(
                         "NAME +REPLICAS +READY +MASTER +PHASE +AGE +EPOCH +DURABILITY +TOPOLOGY +LAST-FAILOVER"))
                 .anyMatch(line -> line.matches("cache +3 +3 +cache-\\d +Running +\\S+ +\\d+ +Async +Star.*"))
                 .anyMatch(line -> line.matches(" {2}NODE +ROLE +UPSTREAM +READY +LINK +PORT +PID"))
                 .anyMatch(line -> line.matches(" {2}cache-\\d +replica +cache-\\d +true +up +\\d+ +\\d+"));
-        assertThat(set.complaints()).isEmpty();
+        assertThat(set.stderrLines()).isEmpty();
     }
 
     @Test
@@ -98,14 +98,14 @@ final class LocalRunIT {
         UnixSignal.KILL.to(set.pidOf(killed));
         set.awaitPrinted(killed + " exited with signal 9");
         // No retry is needed: the proxy holds a new connection until there is a new master.
-        String reply = NodeTalk.ask(set.port(), "SET", "after", "it");
+        String reply = TestNodeClient.ask(set.port(), "SET", "after", "it");
 
         assertThat(reply).isEqualTo("OK");
         set.awaitThat("another master", () -> !set.master().equals(killed));
         assertThat(set.status().epoch()).isGreaterThan(epoch);
         set.awaitThat("all in their places", () -> upstreams().equals(star(3)));
-        set.awaitWhole(3);
-        assertThat(NodeTalk.ask(set.nodePort(killed), "GET", "before")).isEqualTo("it");
+        set.awaitHealthy(3);
+        assertThat(TestNodeClient.ask(set.nodePort(killed), "GET", "before")).isEqualTo("it");
         assertThat(set.printed())
                 .anyMatch(
                         line -> line.contains("Warning  NodeFailed") && line.contains(killed + " exited with signal 9"))
@@ -118,24 +118,24 @@ final class LocalRunIT {
         String frozen = set.master();
         long pid = set.pidOf(frozen);
 
-        try (NodeConnection earlier = NodeTalk.open(set.port())) {
-            assertThat(NodeTalk.ask(earlier, "PING")).isEqualTo("PONG");
+        try (NodeConnection earlier = TestNodeClient.open(set.port())) {
+            assertThat(TestNodeClient.ask(earlier, "PING")).isEqualTo("PONG");
             UnixSignal.STOP.to(pid);
             set.awaitThat(
                     "another master",
                     () -> !set.master().equals(frozen) && set.status().failover() == null);
-            assertThat(NodeTalk.ask(set.port(), "SET", "meanwhile", "it")).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(set.port(), "SET", "meanwhile", "it")).isEqualTo("OK");
             assertThatIOException()
                     .as("the connection is closed, not left waiting for the frozen process")
-                    .isThrownBy(() -> earlier.poll(RunningSet.PATIENCE, RunningSet.PATIENCE));
+                    .isThrownBy(() -> earlier.poll(RunningSet.TIMEOUT, RunningSet.TIMEOUT));
         } finally {
             UnixSignal.CONT.to(pid);
         }
 
         set.awaitThat("all in their places", () -> upstreams().equals(star(3)));
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         assertThat(set.pidOf(frozen)).as("the same process").isEqualTo(pid);
-        assertThat(NodeTalk.ask(set.nodePort(frozen), "GET", "meanwhile")).isEqualTo("it");
+        assertThat(TestNodeClient.ask(set.nodePort(frozen), "GET", "meanwhile")).isEqualTo("it");
     }
 
     @Test
@@ -147,7 +147,7 @@ final class LocalRunIT {
         UnixSignal.KILL.to(set.pidOf(killed));
 
         set.awaitPrinted(killed + " exited with signal 9");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         assertThat(set.master()).isEqualTo(master);
         assertThat(set.status().masterEpoch()).isEqualTo(epoch);
     }
@@ -155,12 +155,12 @@ final class LocalRunIT {
     @Test
     void nodes_are_added_and_taken_away_by_saving_the_file() throws IOException {
         set.save(RunningSet.spec(5));
-        set.awaitWhole(5);
+        set.awaitHealthy(5);
         writeToAll("five", "nodes", 4);
         assertThat(set.nodePids()).hasSize(5);
 
         set.save(RunningSet.spec(3));
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
 
         set.awaitThat("the end of the others", () -> set.nodePids().size() == 3);
         assertThat(set.printed())
@@ -177,7 +177,7 @@ final class LocalRunIT {
 
         set.save(RunningSet.spec(2));
 
-        set.awaitWhole(2);
+        set.awaitHealthy(2);
         assertThat(set.master()).isNotEqualTo(last);
         assertThat(set.printed()).anyMatch(line -> line.contains("scale-down of the master's node"));
     }
@@ -189,7 +189,7 @@ final class LocalRunIT {
         set.awaitThat(
                 "a chain",
                 () -> new ArrayList<>(upstreams().values()).stream().distinct().count() == 2);
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         List<String> replicas = replicas();
         set.awaitThat(
                 "the nodes in their new places",
@@ -206,7 +206,7 @@ final class LocalRunIT {
 
         set.awaitThat("the switchover", () -> set.master().equals(wanted));
         set.awaitPrinted("SwitchoverCompleted");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
         assertThat(set.printed()).anyMatch(line -> line.contains("SwitchoverStarted"));
         assertThat(set.warnings()).isEmpty();
     }
@@ -216,8 +216,8 @@ final class LocalRunIT {
         String wanted = replicas().getFirst();
         try (FrameworkConnections ofFront = new FrameworkConnections(set.port(), "front");
                 FrameworkConnections ofSentinel = new FrameworkConnections(portFromSentinel(), "sentinel");
-                NodeConnection ofNode = NodeTalk.open(set.nodePort(set.master()))) {
-            assertThat(NodeTalk.ask(ofNode, "PING")).isEqualTo("PONG");
+                NodeConnection ofNode = TestNodeClient.open(set.nodePort(set.master()))) {
+            assertThat(TestNodeClient.ask(ofNode, "PING")).isEqualTo("PONG");
 
             set.save(RunningSet.spec(3, List.of("redisreplicaset.io/switchover-to: " + wanted)));
             set.awaitPrinted("SwitchoverStarted");
@@ -227,14 +227,14 @@ final class LocalRunIT {
 
             ofFront.assertAllContinue();
             ofSentinel.assertAllContinue();
-            assertThat(NodeTalk.ask(set.nodePort(wanted), "GET", "front:n")).isEqualTo("3");
-            assertThatIOException().isThrownBy(() -> NodeTalk.ask(ofNode, "PING"));
+            assertThat(TestNodeClient.ask(set.nodePort(wanted), "GET", "front:n")).isEqualTo("3");
+            assertThatIOException().isThrownBy(() -> TestNodeClient.ask(ofNode, "PING"));
         }
     }
 
     @Test
     void a_save_that_is_not_valid_is_refused_with_the_fields_name_and_changes_nothing() throws IOException {
-        List<?> before = whatASpecChangesOnceItHasSettled();
+        List<?> before = stableSpecDependentState();
 
         set.save(RunningSet.spec(3, "durability: Sometimes"));
 
@@ -244,7 +244,7 @@ final class LocalRunIT {
                 .singleElement()
                 .asString()
                 .contains("spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
-        assertThat(whatASpecChanges()).isEqualTo(before);
+        assertThat(specDependentState()).isEqualTo(before);
     }
 
     @Test
@@ -260,7 +260,7 @@ final class LocalRunIT {
 
         set.save(RunningSet.spec(3));
         set.awaitPrinted("Resumed");
-        set.awaitWhole(3);
+        set.awaitHealthy(3);
     }
 
     @Test
@@ -276,8 +276,8 @@ final class LocalRunIT {
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> greeting(set.port()));
         set.save(RunningSet.spec(3));
 
-        assertThat(answer).succeedsWithin(RunningSet.PATIENCE).isEqualTo("hello");
-        set.awaitWhole(3);
+        assertThat(answer).succeedsWithin(RunningSet.TIMEOUT).isEqualTo("hello");
+        set.awaitHealthy(3);
     }
 
     @Test
@@ -290,17 +290,17 @@ final class LocalRunIT {
         assertThat(set.master()).as("no epoch is taken that is not written").isEqualTo(master);
 
         Files.delete(inTheWay);
-        set.awaitWhole(3);
-        assertThat(NodeTalk.ask(set.port(), "SET", "written", "again")).isEqualTo("OK");
+        set.awaitHealthy(3);
+        assertThat(TestNodeClient.ask(set.port(), "SET", "written", "again")).isEqualTo("OK");
     }
 
     // ------------------------------------------------------------------ commands
 
     /// Sends SET and WAIT on one connection, because WAIT covers only that connection's writes.
     private static void writeToAll(String key, String value, int replicas) throws IOException {
-        try (NodeConnection connection = NodeTalk.open(set.port())) {
-            assertThat(NodeTalk.ask(connection, "SET", key, value)).isEqualTo("OK");
-            assertThat(NodeTalk.ask(connection, "WAIT", String.valueOf(replicas), "5000"))
+        try (NodeConnection connection = TestNodeClient.open(set.port())) {
+            assertThat(TestNodeClient.ask(connection, "SET", key, value)).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(connection, "WAIT", String.valueOf(replicas), "5000"))
                     .isEqualTo(String.valueOf(replicas));
         }
     }
@@ -308,13 +308,13 @@ final class LocalRunIT {
     /// Asks the master itself, whose answer cannot be stale.
     private static int portFromSentinel() throws IOException {
         int sentinel = set.nodePort(set.master()) + LocalOptions.SENTINEL_OFFSET;
-        String address = NodeTalk.ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "cache");
+        String address = TestNodeClient.ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "cache");
         return Integer.parseInt(address.substring(address.indexOf(' ') + 1));
     }
 
     private static String greeting(int port) {
         try {
-            return NodeTalk.ask(port, "GET", "greeting");
+            return TestNodeClient.ask(port, "GET", "greeting");
         } catch (IOException noAnswer) {
             throw new UncheckedIOException(noAnswer);
         }
@@ -325,7 +325,7 @@ final class LocalRunIT {
     /// The role that the data node reports, or an empty string if it reports none.
     private static String role(String node) {
         try {
-            return NodeTalk.status(set.nodePort(node), set.password()).text("role");
+            return TestNodeClient.status(set.nodePort(node), set.password()).text("role");
         } catch (IOException | StatusMap.MissingField notYet) {
             return "";
         }
@@ -333,7 +333,7 @@ final class LocalRunIT {
 
     /// The values that applying a spec could change. Other status fields can change on their own, for example after
     /// a late reply.
-    private static List<?> whatASpecChanges() {
+    private static List<?> specDependentState() {
         RedisReplicaSetStatus status = set.status();
         return Arrays.asList(
                 status.observedGeneration(),
@@ -345,17 +345,17 @@ final class LocalRunIT {
     }
 
     /// Waits until the values are stable, because the test's initial spec may still be taking effect.
-    private static List<?> whatASpecChangesOnceItHasSettled() {
-        List<List<?>> looks = new ArrayList<>();
+    private static List<?> stableSpecDependentState() {
+        List<List<?>> samples = new ArrayList<>();
         await("a set at rest")
-                .atMost(RunningSet.PATIENCE)
+                .atMost(RunningSet.TIMEOUT)
                 .pollInterval(ofSeconds(1))
                 .pollDelay(ZERO)
                 .until(() -> {
-                    looks.add(whatASpecChanges());
-                    return looks.size() > 1 && looks.getLast().equals(looks.get(looks.size() - 2));
+                    samples.add(specDependentState());
+                    return samples.size() > 1 && samples.getLast().equals(samples.get(samples.size() - 2));
                 });
-        return looks.getLast();
+        return samples.getLast();
     }
 
     private static Map<String, String> upstreams() {

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.LinkStatus;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ final class LocalTreeIT {
         RunningSet set = RunningSet.start(directory, spec("Star"));
         Writer writer = new Writer(set.port(), "tree");
         try {
-            set.awaitWhole(NODES);
+            set.awaitHealthy(NODES);
             set.save(spec("Tree"));
             awaitTree(set);
             String middle = fanOuts(set).keySet().stream()
@@ -41,7 +41,7 @@ final class LocalTreeIT {
                     .orElseThrow();
             long before = fullSyncs(set, set.master());
             for (int round = 0; round < ROUNDS; round++) {
-                set.forget();
+                set.skipOutput();
                 ProcessHandle.of(set.pidOf(middle)).orElseThrow().destroyForcibly();
                 set.awaitPrinted("NodeRestarted");
                 awaitTree(set);
@@ -62,7 +62,7 @@ final class LocalTreeIT {
     }
 
     private static void awaitTree(RunningSet set) {
-        set.awaitWhole(NODES);
+        set.awaitHealthy(NODES);
         set.awaitThat("a tree", () -> List.copyOf(fanOuts(set).values()).equals(List.of(2L, 2L, 2L)));
     }
 
@@ -73,7 +73,7 @@ final class LocalTreeIT {
     }
 
     private static long fullSyncs(RunningSet set, String node) throws IOException {
-        return NodeTalk.ask(set.nodePort(node), "INFO", "stats")
+        return TestNodeClient.ask(set.nodePort(node), "INFO", "stats")
                 .lines()
                 .filter(line -> line.startsWith("sync_full:"))
                 .mapToLong(line -> Long.parseLong(line.substring("sync_full:".length())))

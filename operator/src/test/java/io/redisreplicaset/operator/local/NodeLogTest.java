@@ -16,7 +16,7 @@ final class NodeLogTest {
     private Path directory = Path.of("");
 
     @Test
-    void a_log_that_is_long_is_set_aside_and_the_node_writes_on_in_an_empty_one() throws IOException {
+    void a_long_log_is_rotated_while_the_node_keeps_writing() throws IOException {
         Path file = directory.resolve("cache-0.log");
         NodeLog log = new NodeLog(file);
         try (OutputStream node = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -45,7 +45,7 @@ final class NodeLogTest {
     }
 
     @Test
-    void the_last_line_that_says_something_is_the_last_word() throws IOException {
+    void the_last_line_skips_blank_lines() throws IOException {
         NodeLog log = new NodeLog(
                 Files.writeString(directory.resolve("cache-0.log"), "banner\nrrs-node: no such folder\n\n  \n"));
 
@@ -53,7 +53,7 @@ final class NodeLogTest {
     }
 
     @Test
-    void a_log_that_is_not_there_or_says_nothing_has_no_last_word() throws IOException {
+    void a_missing_or_blank_log_has_no_last_line() throws IOException {
         assertThat(new NodeLog(directory.resolve("nothing.log")).lastLine()).isEmpty();
         assertThat(new NodeLog(Files.writeString(directory.resolve("empty.log"), "\n")).lastLine())
                 .isEmpty();

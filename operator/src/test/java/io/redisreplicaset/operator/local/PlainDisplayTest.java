@@ -48,7 +48,7 @@ final class PlainDisplayTest {
     @Test
     void a_set_that_has_come_to_rest_is_shown_with_its_nodes_once() {
         for (int look = 0; look < 10; look++) {
-            show(LocalPicture.running(TEN));
+            show(DisplayFixture.running(TEN));
             pass(1000);
         }
 
@@ -64,7 +64,7 @@ final class PlainDisplayTest {
 
     @Test
     void a_source_brings_its_columns_and_a_row_for_each_change_of_them() {
-        show(LocalPicture.running(TEN));
+        show(DisplayFixture.running(TEN));
 
         assertThat(linesOf(() -> show(with(new SourceStatus(SourceState.COPYING, null, "abc")))))
                 .satisfiesExactly(
@@ -75,16 +75,16 @@ final class PlainDisplayTest {
     }
 
     private static RedisReplicaSet with(SourceStatus source) {
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder().source(source).build());
         return set;
     }
 
     @Test
     void a_change_is_one_more_row_and_the_header_stands_once() {
-        show(LocalPicture.running(TEN));
+        show(DisplayFixture.running(TEN));
         pass(5000);
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder()
                 .readyReplicas(2)
                 .phase(Phase.DEGRADED)
@@ -96,15 +96,15 @@ final class PlainDisplayTest {
 
     @Test
     void nodes_that_changed_their_places_are_shown_once_the_set_is_at_rest_again() {
-        show(LocalPicture.running(TEN));
-        RedisReplicaSet moved = LocalPicture.running(TEN);
+        show(DisplayFixture.running(TEN));
+        RedisReplicaSet moved = DisplayFixture.running(TEN);
         moved.setStatus(moved.getStatus().toBuilder()
                 .nodes(List.of(
-                        LocalPicture.node("cache-0", NodeRole.MASTER, null, LinkStatus.NONE),
-                        LocalPicture.node("cache-1", NodeRole.REPLICA, "cache-0", LinkStatus.UP),
-                        LocalPicture.node("cache-2", NodeRole.REPLICA, "cache-0", LinkStatus.UP)))
+                        DisplayFixture.node("cache-0", NodeRole.MASTER, null, LinkStatus.NONE),
+                        DisplayFixture.node("cache-1", NodeRole.REPLICA, "cache-0", LinkStatus.UP),
+                        DisplayFixture.node("cache-2", NodeRole.REPLICA, "cache-0", LinkStatus.UP)))
                 .build());
-        RedisReplicaSet onItsWay = LocalPicture.running(TEN);
+        RedisReplicaSet onItsWay = DisplayFixture.running(TEN);
         onItsWay.setStatus(moved.getStatus().toBuilder().phase(Phase.DEGRADED).build());
 
         assertThat(linesOf(() -> show(onItsWay))).hasSize(1).allMatch(line -> line.startsWith("cache "));
@@ -113,7 +113,7 @@ final class PlainDisplayTest {
 
     @Test
     void nodes_that_were_looked_at_before_the_master_changed_are_not_shown_beside_it() {
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder().master("cache-1").build());
 
         assertThat(linesOf(() -> show(set))).noneMatch(line -> line.startsWith("  "));
@@ -121,7 +121,7 @@ final class PlainDisplayTest {
 
     @Test
     void a_set_of_which_nothing_is_known_yet_is_not_shown() {
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(RedisReplicaSetStatus.empty());
 
         assertThat(linesOf(() -> show(set))).isEmpty();
@@ -129,8 +129,8 @@ final class PlainDisplayTest {
 
     @Test
     void another_process_under_the_same_name_is_not_another_place() {
-        show(LocalPicture.running(TEN));
-        RedisReplicaSet restarted = LocalPicture.running(TEN);
+        show(DisplayFixture.running(TEN));
+        RedisReplicaSet restarted = DisplayFixture.running(TEN);
         restarted.setStatus(restarted.getStatus().toBuilder()
                 .nodes(restarted.getStatus().nodes().stream()
                         .map(PlainDisplayTest::restarted)
@@ -141,7 +141,7 @@ final class PlainDisplayTest {
     }
 
     @Test
-    void an_output_that_nobody_reads_is_noticed() {
+    void a_broken_pipe_is_detected() {
         PlainDisplay broken = new PlainDisplay(
                 new PrintStream(
                         new OutputStream() {
@@ -161,7 +161,7 @@ final class PlainDisplayTest {
     }
 
     private void show(RedisReplicaSet set) {
-        display.show(set, LocalPicture.nodeLines(set));
+        display.show(set, DisplayFixture.nodeLines(set));
     }
 
     private void pass(long millis) {

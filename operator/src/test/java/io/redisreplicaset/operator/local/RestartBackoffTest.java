@@ -16,7 +16,7 @@ final class RestartBackoffTest {
     }
 
     @Test
-    void one_that_ends_again_and_again_is_left_alone_for_longer_up_to_a_bound() {
+    void repeated_exits_double_the_backoff_up_to_a_limit() {
         List<Long> pauses = new ArrayList<>();
         RestartBackoff pause = RestartBackoff.NONE;
         for (int end = 0; end < 9; end++) {

@@ -13,7 +13,7 @@ import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.app.RrsMain;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class RunningSet {
     static final Path NODE_PROGRAM = RealNode.PROGRAM;
 
     /// A generous timeout for busy machines. A passing test never waits this long.
-    static final Duration PATIENCE = ofSeconds(90);
+    static final Duration TIMEOUT = ofSeconds(90);
 
     private static final int PORTS = 130;
     private static final String SET = "cache";
@@ -46,8 +46,8 @@ final class RunningSet {
     private final int port;
     private final Process process;
     private final List<String> printed = new CopyOnWriteArrayList<>();
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
-    private volatile int forgotten;
+    private final List<String> stderrLines = new CopyOnWriteArrayList<>();
+    private volatile int skippedLines;
     private final List<Thread> readers = new ArrayList<>();
 
     private RunningSet(Path directory, int port, Process process) {
@@ -55,13 +55,13 @@ final class RunningSet {
         this.port = port;
         this.process = process;
         readers.add(collect(process.getInputStream(), printed));
-        readers.add(collect(process.getErrorStream(), complaints));
+        readers.add(collect(process.getErrorStream(), stderrLines));
     }
 
     /// Starts `rrs local` on free ports, with its data and spec file in `directory`.
     static RunningSet start(Path directory, String spec) throws IOException {
         Files.writeString(directory.resolve("cache.yaml"), spec);
-        return startOn(directory, FreePorts.inARow(PORTS));
+        return startOn(directory, FreePorts.findConsecutive(PORTS));
     }
 
     /// Starts `rrs local` with the spec file that is already in `directory`.
@@ -160,15 +160,15 @@ final class RunningSet {
     }
 
     long pidOf(String node) throws IOException {
-        return NodeTalk.pid(nodePort(node));
+        return TestNodeClient.pid(nodePort(node));
     }
 
     List<Long> nodePids() {
         return process.children().map(ProcessHandle::pid).toList();
     }
 
-    List<String> complaints() {
-        return complaints;
+    List<String> stderrLines() {
+        return stderrLines;
     }
 
     Path dataDirectory() {
@@ -193,18 +193,18 @@ final class RunningSet {
     }
 
     /// Excludes the output so far from later checks.
-    void forget() {
-        forgotten = printed.size();
+    void skipOutput() {
+        skippedLines = printed.size();
     }
 
-    void lookBack() {
-        forgotten = 0;
+    void rewindOutput() {
+        skippedLines = 0;
     }
 
     List<String> printed() {
         // Copy first: the next output line would invalidate a sublist of the live list.
         List<String> all = List.copyOf(printed);
-        return all.subList(forgotten, all.size());
+        return all.subList(skippedLines, all.size());
     }
 
     boolean hasPrinted(String words) {
@@ -221,12 +221,12 @@ final class RunningSet {
     // ------------------------------------------------------------------ waiting
 
     /// Waits until all data nodes are running, replicating and voting.
-    RunningSet awaitWhole(int nodes) {
-        awaitThat(nodes + " nodes that serve", () -> isWhole(nodes));
+    RunningSet awaitHealthy(int nodes) {
+        awaitThat(nodes + " nodes that serve", () -> isHealthy(nodes));
         return this;
     }
 
-    private boolean isWhole(int nodes) {
+    private boolean isHealthy(int nodes) {
         RedisReplicaSetStatus status = status();
         var voters = status.voters();
         return status.phase() == Phase.RUNNING
@@ -249,7 +249,7 @@ final class RunningSet {
     /// Whether the status entry describes the running process. The state file may still describe an earlier one.
     private boolean isOfThisProcess(DataNodeStatus node) {
         try {
-            return NodeTalk.status(nodePort(node.name()), password())
+            return TestNodeClient.status(nodePort(node.name()), password())
                     .text("runId")
                     .equals(node.runId());
         } catch (IOException | StatusMap.MissingField another) {
@@ -264,7 +264,7 @@ final class RunningSet {
     void awaitThat(String what, BooleanSupplier condition) {
         try {
             await(what)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(ofMillis(25))
                     .pollDelay(Duration.ZERO)
                     .until(() -> condition.getAsBoolean() || !process.isAlive());
@@ -277,8 +277,8 @@ final class RunningSet {
     }
 
     /// @return the exit code
-    int awaitEnd() throws InterruptedException {
-        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    int awaitExit() throws InterruptedException {
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("it does not end:\n" + this);
         }
         for (Thread reader : readers) {
@@ -290,7 +290,7 @@ final class RunningSet {
     /// Sends SIGINT to the process group, as a terminal does, and waits for the exit.
     int pressCtrlC() throws InterruptedException {
         UnixSignal.INT.to(-pid());
-        return awaitEnd();
+        return awaitExit();
     }
 
     /// Stops `rrs local`, forcibly if necessary.
@@ -307,6 +307,6 @@ final class RunningSet {
     /// All stdout and stderr output, for failure messages.
     @Override
     public String toString() {
-        return String.join("\n", printed) + "\n" + String.join("\n", complaints);
+        return String.join("\n", printed) + "\n" + String.join("\n", stderrLines);
     }
 }

@@ -100,7 +100,7 @@ final class Screen extends OutputStream {
         return lines.stream().map(line -> line.toString().stripTrailing()).toList();
     }
 
-    List<String> inSight() {
+    List<String> visibleLines() {
         return all().subList(top(), lines.size());
     }
 }

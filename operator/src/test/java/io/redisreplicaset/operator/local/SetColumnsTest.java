@@ -20,7 +20,7 @@ final class SetColumnsTest {
 
     @Test
     void a_set_stands_in_the_columns_of_kubectl() {
-        RedisReplicaSet set = LocalPicture.running(TEN.minusSeconds(3661));
+        RedisReplicaSet set = DisplayFixture.running(TEN.minusSeconds(3661));
         set.setStatus(set.getStatus().toBuilder()
                 .lastFailover(new LastFailoverStatus("cache-0", "cache-1", "dead", 12, 140, TEN.minusSeconds(61)))
                 .build());
@@ -33,7 +33,7 @@ final class SetColumnsTest {
 
     @Test
     void what_is_not_known_yet_is_left_blank() {
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(RedisReplicaSetStatus.empty());
 
         assertThat(SetColumns.set(set, TEN).getLast())
@@ -42,7 +42,7 @@ final class SetColumnsTest {
 
     @Test
     void nodes_stand_with_whom_they_follow_and_where_they_are() {
-        assertThat(LocalPicture.nodeLines(LocalPicture.running(TEN)))
+        assertThat(DisplayFixture.nodeLines(DisplayFixture.running(TEN)))
                 .containsExactly(
                         "NODE      ROLE      UPSTREAM   READY   LINK   PORT   PID",
                         "cache-0   master               true           7010   100",
@@ -52,7 +52,7 @@ final class SetColumnsTest {
 
     @Test
     void a_node_that_says_nothing_is_unknown_and_one_without_a_process_has_no_number() {
-        RedisReplicaSet set = LocalPicture.running(TEN);
+        RedisReplicaSet set = DisplayFixture.running(TEN);
         set.setStatus(set.getStatus().toBuilder()
                 .nodes(List.of(
                         new DataNodeStatus("cache-0", null, null, false, null, false, "r", null, null),

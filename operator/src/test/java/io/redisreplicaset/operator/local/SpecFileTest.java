@@ -28,26 +28,26 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_file_that_is_not_there_is_told() {
+    void a_missing_file_is_reported() {
         assertThat(problem()).hasMessage("there is no file " + path());
     }
 
     @Test
-    void a_folder_is_no_file() throws IOException {
+    void a_directory_is_rejected() throws IOException {
         Files.createDirectory(path());
 
         assertThat(problem()).hasMessageStartingWith(path() + " cannot be read: ");
     }
 
     @Test
-    void a_file_that_is_no_text_is_told() throws IOException {
+    void a_binary_file_is_reported() throws IOException {
         Files.write(path(), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
 
         assertThat(problem()).hasMessage(path() + " cannot be read: it is not UTF-8 text");
     }
 
     @Test
-    void an_empty_file_is_told() throws IOException {
+    void an_empty_file_is_reported() throws IOException {
         save("");
 
         assertThat(problem()).hasMessage(path() + ": the file: wanted one RedisReplicaSet, got 0 documents");
@@ -61,14 +61,14 @@ final class SpecFileTest {
     }
 
     @Test
-    void every_fault_is_told_in_one_line() throws IOException {
+    void all_errors_are_reported_in_one_line() throws IOException {
         save(spec(0, "topologie: {}"));
 
         assertThat(problem().getMessage()).startsWith(path() + ": ").hasLineCount(1);
     }
 
     @Test
-    void what_is_no_yaml_is_told_in_one_line_too() throws IOException {
+    void invalid_yaml_is_reported_in_one_line() throws IOException {
         save("spec:\n  config: {hz: 10\n");
 
         assertThat(problem())
@@ -77,7 +77,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_command_that_cannot_be_meant_is_told() throws IOException {
+    void an_invalid_annotation_is_reported() throws IOException {
         save("""
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet
@@ -106,7 +106,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void what_was_saved_counts_at_the_second_look() throws LocalRunException, IOException {
+    void a_change_is_applied_on_the_second_read() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();
@@ -192,7 +192,7 @@ final class SpecFileTest {
     }
 
     @Test
-    void a_file_that_is_gone_is_told_once_and_taken_up_again_when_it_is_back() throws LocalRunException, IOException {
+    void a_deleted_file_is_reported_once_and_read_again_when_it_returns() throws LocalRunException, IOException {
         save(spec(3, ""));
         SpecFile file = file();
         file.first();

@@ -31,7 +31,7 @@ final class StateFileTest {
     }
 
     @Test
-    void a_new_folder_gets_an_identity_that_stays() throws LocalRunException {
+    void a_new_directory_gets_a_stable_identity() throws LocalRunException {
         State first = StateFile.open(path(), true).state();
 
         assertThat(first.setId()).hasSize(36);

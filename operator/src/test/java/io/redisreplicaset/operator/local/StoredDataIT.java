@@ -9,7 +9,7 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class StoredDataIT {
     @MethodSource("releases")
     void a_standalone_node_starts_with_its_digest(String release) throws IOException {
         String digest = copyFixture(release, "standalone");
-        int port = FreePorts.inARow(1);
+        int port = FreePorts.findConsecutive(1);
         Process node = new ProcessBuilder(
                         RealNode.PROGRAM.toString(), "redis.conf", "--bind", "127.0.0.1", "--port", "" + port)
                 .directory(directory.toFile())
@@ -61,10 +61,10 @@ final class StoredDataIT {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
-            await().atMost(RunningSet.PATIENCE)
+            await().atMost(RunningSet.TIMEOUT)
                     .ignoreExceptions()
                     .untilAsserted(() ->
-                            assertThat(NodeTalk.ask(port, "DEBUG", "DIGEST")).isEqualTo(digest));
+                            assertThat(TestNodeClient.ask(port, "DEBUG", "DIGEST")).isEqualTo(digest));
         } finally {
             node.destroyForcibly().onExit().join();
         }
@@ -79,17 +79,17 @@ final class StoredDataIT {
 
         RunningSet set = RunningSet.start(directory, Files.readString(directory.resolve("cache.yaml")));
         try {
-            RedisReplicaSetStatus after = set.awaitWhole(3).status();
+            RedisReplicaSetStatus after = set.awaitHealthy(3).status();
 
             assertThat(after.epoch()).isGreaterThan(before.epoch());
             assertThat(after.rootEpoch()).isEqualTo(before.rootEpoch());
             assertThat(after.voters()).isEqualTo(before.voters());
             for (DataNodeStatus node : before.nodes()) {
-                assertThat(NodeTalk.ask(set.nodePort(node.name()), "DEBUG", "DIGEST"))
+                assertThat(TestNodeClient.ask(set.nodePort(node.name()), "DEBUG", "DIGEST"))
                         .as(node.name())
                         .isEqualTo(digest);
             }
-            assertThat(NodeTalk.ask(set.port(), "SET", "after", "upgrade")).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(set.port(), "SET", "after", "upgrade")).isEqualTo("OK");
             return after;
         } finally {
             set.stop();

@@ -29,7 +29,7 @@ final class TerminalDisplayTest {
         show();
         event("cache-0 is master of epoch 1");
 
-        assertThat(screen.inSight()).containsExactly("""
+        assertThat(screen.visibleLines()).containsExactly("""
                 Set cache: port 7000 leads to the master.
                 10:00:00.000  Normal   NodeCreated             Creating node cache-0
                 10:00:00.000  Normal   NodeCreated             cache-0 is master of epoch 1
@@ -78,7 +78,7 @@ final class TerminalDisplayTest {
                 .filteredOn(line -> line.contains("NodeCreated"))
                 .hasSize(100);
         assertThat(screen.all()).filteredOn(line -> line.startsWith("NAME ")).hasSize(1);
-        assertThat(screen.inSight()).contains("cache-2   replica   cache-1    true    up     7012   102");
+        assertThat(screen.visibleLines()).contains("cache-2   replica   cache-1    true    up     7012   102");
     }
 
     @Test
@@ -187,7 +187,7 @@ final class TerminalDisplayTest {
     }
 
     private void show() {
-        RedisReplicaSet set = LocalPicture.running(TEN);
-        display.show(set, LocalPicture.nodeLines(set));
+        RedisReplicaSet set = DisplayFixture.running(TEN);
+        display.show(set, DisplayFixture.nodeLines(set));
     }
 }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,10 +32,10 @@ final class Writer {
     private void write() {
         int number = 0;
         while (!ends) {
-            try (NodeConnection connection = NodeTalk.open(port)) {
+            try (NodeConnection connection = TestNodeClient.open(port)) {
                 while (!ends) {
                     String key = prefix + ":" + number++;
-                    String reply = NodeTalk.ask(connection, "SET", key, key);
+                    String reply = TestNodeClient.ask(connection, "SET", key, key);
                     if (!reply.equals("OK")) {
                         throw new IOException(reply);
                     }
@@ -69,10 +69,10 @@ final class Writer {
     /// @return the acknowledged keys that are missing
     List<String> lost() throws IOException, InterruptedException {
         stop();
-        try (NodeConnection connection = NodeTalk.open(port)) {
+        try (NodeConnection connection = TestNodeClient.open(port)) {
             List<String> lost = new CopyOnWriteArrayList<>();
             for (String key : accepted) {
-                if (!NodeTalk.ask(connection, "GET", key).equals(key)) {
+                if (!TestNodeClient.ask(connection, "GET", key).equals(key)) {
                     lost.add(key);
                 }
             }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeLoginTest {
     private static final String PASSWORD = "of-the-set";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     static Stream<String> vectors() throws IOException {
         try (InputStream in = Objects.requireNonNull(NodeLoginTest.class.getResourceAsStream("/resp/login-1.tsv"))) {
@@ -68,24 +68,24 @@ final class NodeLoginTest {
                 "+OK",
                 "+PROOF-1 00112233445566778899aabbccddeeff 00112233445566778899aabbccddeeff",
             })
-    void a_stranger_hears_a_nonce_and_nothing_more(String answer) throws IOException {
+    void an_unauthenticated_server_receives_only_a_nonce(String answer) throws IOException {
         try (ServerSocket stranger = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<String> heard = CompletableFuture.supplyAsync(
-                    () -> everythingSaidTo(stranger, answer),
+            CompletableFuture<String> received = CompletableFuture.supplyAsync(
+                    () -> readAllSentTo(stranger, answer),
                     task -> Thread.ofVirtual().start(task));
 
-            assertThatThrownBy(() -> NodeTalk.open(stranger.getLocalPort(), PASSWORD))
+            assertThatThrownBy(() -> TestNodeClient.open(stranger.getLocalPort(), PASSWORD))
                     .isInstanceOf(ProtocolException.class)
                     .hasMessageContaining("node of this set");
 
-            assertThat(heard.join().replace("\r\n", " "))
+            assertThat(received.join().replace("\r\n", " "))
                     .matches("\\*4 \\$4 AUTH \\$10 replicaset \\$7 HELLO-1 \\$32 [0-9a-f]{32} ");
         }
     }
 
-    private static String everythingSaidTo(ServerSocket stranger, String answer) {
+    private static String readAllSentTo(ServerSocket stranger, String answer) {
         try (Socket caller = stranger.accept()) {
-            caller.setSoTimeout((int) PATIENCE.toMillis());
+            caller.setSoTimeout((int) TIMEOUT.toMillis());
             caller.getOutputStream().write((answer + "\r\n").getBytes(StandardCharsets.US_ASCII));
             return new String(caller.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         } catch (IOException broken) {

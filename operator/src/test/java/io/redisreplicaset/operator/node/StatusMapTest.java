@@ -43,7 +43,7 @@ final class StatusMapTest {
     }
 
     @Test
-    void tells_each_field_by_its_name() throws MissingField {
+    void returns_each_field_by_its_name() throws MissingField {
         assertThat(status().text("name")).isEqualTo("node-0");
         assertThat(status().text("role")).isEqualTo("master");
         assertThat(status().whole("epoch")).isEqualTo(7);
@@ -54,12 +54,12 @@ final class StatusMapTest {
     }
 
     @Test
-    void tells_a_text_that_is_absent_as_empty() throws MissingField {
+    void returns_a_null_reply_as_empty_text() throws MissingField {
         assertThat(status().text("upstream")).isEmpty();
     }
 
     @Test
-    void tells_of_a_field_that_is_missing_and_what_it_should_have_been() {
+    void reports_a_missing_field_with_its_expected_type() {
         assertThatThrownBy(() -> status().text("setId"))
                 .isInstanceOf(MissingField.class)
                 .hasMessage("the node's status has no field 'setId' that is text");
@@ -74,7 +74,7 @@ final class StatusMapTest {
     }
 
     @Test
-    void tells_of_a_field_of_another_type_as_missing() {
+    void reports_a_field_of_another_type_as_missing() {
         assertThatThrownBy(() -> status().text("epoch"))
                 .hasMessage("the node's status has no field 'epoch' that is text");
         assertThatThrownBy(() -> status().text("voters"))
@@ -119,7 +119,7 @@ final class StatusMapTest {
     }
 
     @Test
-    void does_not_mind_fields_that_it_was_never_told_of() throws MissingField {
+    void ignores_unknown_fields() throws MissingField {
         RespReply later = array(text("name"), text("a"), text("colour"), array(array(whole(1))));
 
         assertThat(StatusMap.of(later).text("name")).isEqualTo("a");

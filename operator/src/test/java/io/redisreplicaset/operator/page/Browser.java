@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Assumptions;
 /// A headless Chromium, driven by the few W3C WebDriver commands that the dashboard tests need.
 @NullMarked
 public final class Browser implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final JsonMapper JSON = new JsonMapper();
 
     private final HttpClient http =
@@ -48,7 +48,7 @@ public final class Browser implements AutoCloseable {
     }
 
     public static Browser start(Path directory, int width, int height) throws IOException {
-        int port = FreePorts.inARow(1);
+        int port = FreePorts.findConsecutive(1);
         Process driver = new ProcessBuilder("chromedriver", "--port=" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("chromedriver.log").toFile())
@@ -89,7 +89,7 @@ public final class Browser implements AutoCloseable {
 
     private void begin(Path chromium, List<String> flags) throws IOException {
         await("chromedriver")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> call("GET", "/status", Map.of()).path("ready").asBoolean());
         Map<String, Object> wanted = Map.of(
@@ -131,7 +131,7 @@ public final class Browser implements AutoCloseable {
 
     public void awaitText(String selector, String... parts) {
         await(selector)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(text(selector))
                         .as("%s of the page\n%s\n", selector, text("body"))
                         .contains(parts));
@@ -139,7 +139,7 @@ public final class Browser implements AutoCloseable {
 
     /// Clicks the element as soon as it exists and is not covered.
     public void click(String selector) {
-        await(selector).atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await(selector).atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             JsonNode found = call("POST", "/element", Map.of("using", "css selector", "value", selector));
             call("POST", "/element/" + found.elements().next().asText() + "/click", Map.of());
         });
@@ -158,7 +158,7 @@ public final class Browser implements AutoCloseable {
 
     private JsonNode call(String method, String path, Map<String, ?> body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .method(
                         method,
                         method.equals("POST")

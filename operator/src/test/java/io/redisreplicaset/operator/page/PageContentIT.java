@@ -8,10 +8,10 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -57,11 +57,11 @@ final class PageContentIT {
                 .phase(Phase.DEGRADED)
                 .phaseReason(REASON)
                 .build());
-        SetSketch sketch = SetSketch.running(3)
+        SetFixture sketch = SetFixture.running(3)
                 .with(0, node -> node.memory = new NodeStatus.Memory(250 << 20, 256 << 20, Optional.empty()))
                 .with(2, node -> node.silent())
-                .with(2, node -> node.trouble = Optional.of(new NodeFailure(REASON, false)));
-        sketch.hosts = new Hosts(
+                .with(2, node -> node.failure = Optional.of(new NodeFailure(REASON, false)));
+        sketch.hosts = new KubernetesNodes(
                 Map.of("cache-0", "eu-central-1a", "cache-2", "the-zone-of-its-last-pod"),
                 Map.of(),
                 Map.of("cache-0", "ip-10-0-12-34.eu-central-1.compute.internal", "cache-1", "worker-2"));

@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -31,20 +31,20 @@ final class PageServerIT {
     private final AtomicInteger hugeFrames = new AtomicInteger();
     private final List<Socket> streams = new ArrayList<>();
     private PageServer server;
-    private PageVisit visit;
+    private PageClient visit;
 
     @BeforeEach
     void serve() throws IOException {
         server = new PageServer(0, now::get);
         server.show(new DashboardSource(() -> List.of(set("shop/cache"), set("bank/ledger")), Optional.empty()));
-        visit = new PageVisit(server.address());
+        visit = new PageClient(server.address());
     }
 
     private DashboardSet set(String id) {
         RedisReplicaSet resource = new RedisReplicaSet();
         resource.setSpec(SpecYaml.spec("{replicas: 3}"));
-        SetSketch sketch =
-                SetSketch.running(3).with(1, node -> node.offset = 60).with(2, node -> node.silent());
+        SetFixture sketch =
+                SetFixture.running(3).with(1, node -> node.offset = 60).with(2, node -> node.silent());
         boolean isHuge = hugeFrames.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
         String entrance = isHuge ? "x".repeat(HUGE_CHARS) : "Service";
         return new DashboardSet(id, entrance, resource, () -> Optional.of(sketch.view()), journal);
@@ -65,7 +65,7 @@ final class PageServerIT {
         assertThat(frame.path("sets").findValuesAsText("id")).containsExactly("bank/ledger", "shop/cache");
         assertThat(frame.at("/set/id").asText()).isEqualTo("shop/cache");
         assertThat(frame.at("/set/nodes/0/said/writes").asText()).isEqualTo("open");
-        assertThat(frame.at("/set/nodes/1/said/upstream").asText()).isEqualTo(SetSketch.name(0));
+        assertThat(frame.at("/set/nodes/1/said/upstream").asText()).isEqualTo(SetFixture.name(0));
         assertThat(frame.at("/set/nodes/1/said/lagBytes").asLong()).isEqualTo(40);
         assertThat(frame.at("/set/nodes/2/said").isNull()).isTrue();
         assertThat(visit.frame("gone").at("/set/id").asText()).isEqualTo("bank/ledger");
@@ -114,7 +114,7 @@ final class PageServerIT {
     private Socket enter(String set) throws IOException {
         Socket stream = visit.send("GET /events?" + set);
         streams.add(stream);
-        assertThat(PageVisit.lines(stream).readLine()).contains(" 200 ");
+        assertThat(PageClient.lines(stream).readLine()).contains(" 200 ");
         return stream;
     }
 }

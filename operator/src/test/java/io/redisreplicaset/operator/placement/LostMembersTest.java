@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.placement.LostMembers.Decision;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +20,17 @@ final class LostMembersTest {
 
     private static Member onLostHost(int ordinal, Optional<String> pvc) {
         Optional<String> host = Optional.of("worker");
-        return new Member(SetSketch.name(ordinal), "uid", host, Optional.empty(), pvc, host, Member.Mobility.POD);
+        return new Member(SetFixture.name(ordinal), "uid", host, Optional.empty(), pvc, host, Member.Mobility.POD);
     }
 
-    private static SetSketch withSilentReplica(int seconds) {
-        SetSketch set = SetSketch.running(3).with(2, NodeSketch::silent);
-        set.node(0).hears(2, false, seconds * 1000L);
-        set.node(1).hears(2, false, seconds * 1000L);
+    private static SetFixture withSilentReplica(int seconds) {
+        SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
+        set.node(0).reportsPeer(2, false, seconds * 1000L);
+        set.node(1).reportsPeer(2, false, seconds * 1000L);
         return set;
     }
 
-    private Decision decide(SetSketch set, Member member, NodeFailureSpec spec) {
+    private Decision decide(SetFixture set, Member member, NodeFailureSpec spec) {
         return lostMembers.decide(set.view(), List.of(member), spec).getFirst();
     }
 
@@ -41,7 +41,7 @@ final class LostMembersTest {
 
         assertThat(decide(withSilentReplica(59), cache, DEFAULTS))
                 .isInstanceOfSatisfying(
-                        Decision.Wait.class, wait -> assertThat(wait.until()).contains(SetSketch.NOW.plusSeconds(1)));
+                        Decision.Wait.class, wait -> assertThat(wait.until()).contains(SetFixture.NOW.plusSeconds(1)));
         assertThat(decide(withSilentReplica(60), cache, DEFAULTS)).isInstanceOf(Decision.Replace.class);
         assertThat(decide(withSilentReplica(599), durable, DEFAULTS)).isInstanceOf(Decision.Wait.class);
         assertThat(decide(withSilentReplica(600), durable, DEFAULTS)).isInstanceOf(Decision.Replace.class);
@@ -50,24 +50,24 @@ final class LostMembersTest {
     @Test
     void a_member_that_answers_or_that_a_peer_hears_is_not_replaced() {
         Member member = onLostHost(2, Optional.empty());
-        SetSketch heardByOne = withSilentReplica(900).with(1, node -> node.hears(2, true, 100));
+        SetFixture heardByOne = withSilentReplica(900).with(1, node -> node.reportsPeer(2, true, 100));
 
-        assertThat(decide(SetSketch.running(3), member, DEFAULTS)).isInstanceOf(Decision.Wait.class);
+        assertThat(decide(SetFixture.running(3), member, DEFAULTS)).isInstanceOf(Decision.Wait.class);
         assertThat(decide(heardByOne, member, DEFAULTS)).isInstanceOf(Decision.Wait.class);
     }
 
     @Test
     void no_member_is_replaced_unless_the_latest_master_serves() {
         Member member = onLostHost(2, Optional.empty());
-        SetSketch masterless = withSilentReplica(900).with(0, NodeSketch::silent);
-        SetSketch staleRecord = withSilentReplica(900).with(1, node -> node.promised(5));
+        SetFixture masterless = withSilentReplica(900).with(0, NodeFixture::silent);
+        SetFixture staleRecord = withSilentReplica(900).with(1, node -> node.promised(5));
 
         assertThat(decide(masterless, member, DEFAULTS).message()).contains("not replaced while no master");
         assertThat(decide(staleRecord, member, DEFAULTS).message()).contains("not replaced while no master");
     }
 
-@Test void a_member_is_kept_while_its_new_pod_would_be_refused() { SetSketch set = withSilentReplica(900);
-set.pace = MaintenanceIntent.DEFAULT.withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid")).pace();
+@Test void a_member_is_kept_while_its_new_pod_would_be_refused() { SetFixture set = withSilentReplica(900);
+set.rolloutGates = MaintenanceIntent.DEFAULT.withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid")).rolloutGates();
 
 assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS)).isInstanceOfSatisfying(Decision.Wait.class, wait -> assertThat(wait.message()).contains("minDomains is invalid")); }
 
@@ -80,14 +80,14 @@ assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS)).is
 
     @Test
     void the_only_member_is_replaced_without_a_volume_and_never_with_one() {
-        SetSketch set = SetSketch.running(1).async().with(0, NodeSketch::silent);
+        SetFixture set = SetFixture.running(1).async().with(0, NodeFixture::silent);
         Member cache = onLostHost(0, Optional.empty());
 
         assertThat(decide(set, cache, DEFAULTS)).isInstanceOf(Decision.Wait.class);
         assertThat(decide(set.later(Duration.ofSeconds(60)), cache, DEFAULTS)).isInstanceOf(Decision.Replace.class);
 
         Member successor = new Member(
-                cache.name(), "next", cache.host(), cache.zone(), cache.pvc(), cache.lostHost(), cache.mobility());
+                cache.name(), "next", cache.kubernetesNode(), cache.zone(), cache.pvc(), cache.lostKubernetesNode(), cache.mobility());
         assertThat(decide(set, successor, DEFAULTS))
                 .as("a new pod gets the full wait")
                 .isInstanceOf(Decision.Wait.class);

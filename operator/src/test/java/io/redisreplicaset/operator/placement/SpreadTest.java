@@ -6,8 +6,8 @@ import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.placement.Member.Mobility;
 import io.redisreplicaset.operator.placement.Rebalancer.Destination;
 import io.redisreplicaset.operator.placement.Rebalancer.Move;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,16 +21,16 @@ final class SpreadTest {
     private static final NodeFailureSpec DEFAULTS = new NodeFailureSpec(60, 600, true);
 
     private final Rebalancer rebalancer = new Rebalancer();
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
     private List<Mobility> mobility = List.of(Mobility.POD, Mobility.POD, Mobility.POD);
     private int generation;
 
-    private FaultDomains domains(SetSketch sketch, String hosts, boolean isMultiZone) {
+    private FaultDomains domains(SetFixture sketch, String hosts, boolean isMultiZone) {
         List<Member> members = new ArrayList<>();
         for (String host : hosts.split(" ", -1)) {
             int ordinal = members.size();
             members.add(new Member(
-                    SetSketch.name(ordinal),
+                    SetFixture.name(ordinal),
                     "uid-" + generation,
                     Optional.of(host),
                     Optional.of(host.substring(0, 1)),
@@ -63,14 +63,14 @@ final class SpreadTest {
             a1,             false, SingleReplica
             """)
     void the_condition_says_whether_one_loss_would_block_the_set(String hosts, boolean isMultiZone, String reason) {
-        SetSketch sized = SetSketch.running(hosts.split(" ", -1).length);
+        SetFixture sized = SetFixture.running(hosts.split(" ", -1).length);
 
         assertThat(domains(sized, hosts, isMultiZone).condition(1).reason()).isEqualTo(reason);
     }
 
     @Test
     void a_set_with_a_silent_voter_survives_no_further_loss() {
-        assertThat(domains(set.with(2, NodeSketch::silent), "a1 b1 c1", true)
+        assertThat(domains(set.with(2, NodeFixture::silent), "a1 b1 c1", true)
                         .condition(1)
                         .reason())
                 .isEqualTo("VotersMissing");

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Each step is planned from the stored profile text alone, as by a newly started coordinator. Node `c` is the master.
 final class ProfilePlannerTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private DesiredRuntimeConfig wish = wish("{}", "old", "old");
-    private RuntimeConfig stored = RuntimeConfig.first(wish, now);
+    private DesiredRuntimeConfig desired = desired("{}", "old", "old");
+    private RuntimeConfig stored = RuntimeConfig.first(desired, now);
     private String published = "old";
     private boolean isUpToDate = true;
     private final Map<String, RuntimeConfig> held = new TreeMap<>(Map.of("a", stored, "b", stored, "c", stored));
@@ -30,7 +30,7 @@ final class ProfilePlannerTest {
     private final Map<ConfigChange, String> refusals = new HashMap<>();
     private final List<String> calls = new ArrayList<>();
 
-    private static DesiredRuntimeConfig wish(String spec, String ofClients, String ofNodes) {
+    private static DesiredRuntimeConfig desired(String spec, String ofClients, String ofNodes) {
         return DesiredRuntimeConfig.of(SpecYaml.spec(spec), Map.of("default", ofClients), Optional.of(ofNodes));
     }
 
@@ -42,9 +42,9 @@ final class ProfilePlannerTest {
         List<ProfileNode> nodes = new ArrayList<>();
         held.forEach((name, profile) ->
                 nodes.add(new ProfileNode(name, state(name), name.equals("c"), isUpToDate, profile.serial())));
-        String wanted = wish.passwords().getOrDefault("default", published);
+        String wanted = desired.passwords().getOrDefault("default", published);
         RuntimeConfig read = ProfileText.read(ProfileText.of(stored)).orElseThrow();
-        ProfileStep step = new ProfilePlanner(read, wish, nodes, refusals, wanted.equals(published), now).next();
+        ProfileStep step = new ProfilePlanner(read, desired, nodes, refusals, wanted.equals(published), now).next();
         switch (step) {
             case ProfileStep.Store store -> stored = store.profile();
             case ProfileStep.Try(String node, ConfigChange proposal) -> {
@@ -65,7 +65,7 @@ final class ProfilePlannerTest {
         return step;
     }
 
-    private Idle settle() {
+    private Idle runUntilIdle() {
         return (Idle) Stream.generate(this::step)
                 .limit(100)
                 .filter(Idle.class::isInstance)
@@ -79,17 +79,17 @@ final class ProfilePlannerTest {
 
     @Test
     void a_setting_is_tried_on_a_replica_and_reaches_the_master_last() {
-        wish = wish("config: {save: ''}", "old", "old");
+        desired = desired("config: {save: ''}", "old", "old");
 
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
         assertThat(calls).containsExactly("try b", "send b", "send a", "send c");
     }
 
     @Test
     void the_rules_of_the_default_user_are_tried_on_a_replica() {
-        wish = wish("auth: {defaultUser: {rules: '~* +@read'}}", "old", "old");
+        desired = desired("auth: {defaultUser: {rules: '~* +@read'}}", "old", "old");
 
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
         assertThat(calls).startsWith("try b");
         assertThat(ProfileText.of(stored)).contains("user default ~* +@read\n").doesNotContain("nopass");
     }
@@ -97,7 +97,7 @@ final class ProfilePlannerTest {
     @Test
     void protected_mode_is_off_exactly_while_the_default_user_needs_no_password() {
         for (boolean passwordless : List.of(true, false)) {
-            wish = wish(
+            desired = desired(
                     "{config: {hz: wrong}, auth: {defaultUser: {passwordless: %s}}}".formatted(passwordless),
                     "old",
                     "old");
@@ -114,14 +114,14 @@ final class ProfilePlannerTest {
 
     @Test
     void the_password_is_required_again_without_a_trial() {
-        wish = wish("auth: {defaultUser: {passwordless: true}}", "old", "old");
-        settle();
+        desired = desired("auth: {defaultUser: {passwordless: true}}", "old", "old");
+        runUntilIdle();
         assertThat(ProfileText.of(stored)).contains("nopass");
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
 
-        wish = wish("auth: {defaultUser: {rules: +get}}", "old", "old");
+        desired = desired("auth: {defaultUser: {rules: +get}}", "old", "old");
 
-        assertThat(settle().message()).startsWith("spec.auth.defaultUser waits");
+        assertThat(runUntilIdle().message()).startsWith("spec.auth.defaultUser waits");
         assertThat(held.get("c")).isEqualTo(stored);
         assertThat(ProfileText.of(stored)).doesNotContain("nopass");
     }
@@ -129,16 +129,16 @@ final class ProfilePlannerTest {
     @Test
     void proxied_connections_persist_in_a_set_with_a_service_over_all_nodes() {
         assertThat(stored.config()).containsOnlyKeys(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT);
-        wish = wish("services: {allNodes: {}}", "old", "old");
+        desired = desired("services: {allNodes: {}}", "old", "old");
 
-        settle();
+        runUntilIdle();
 
         assertThat(stored.config()).containsEntry("replicaset-proxy-persistent", "yes");
     }
 
     @Test
     void a_new_set_announces_the_master_port_in_a_line_that_older_data_nodes_skip() {
-        settle();
+        runUntilIdle();
 
         assertThat(calls).isEmpty();
         assertThat(ProfileText.of(stored)).contains("\noptional-config replicaset-sentinel-announce-master-port yes\n");
@@ -147,42 +147,42 @@ final class ProfilePlannerTest {
     @Test
     void an_existing_set_announces_the_master_port_only_when_its_spec_asks() {
         stored = stored.withConfig(Map.of(), Map.of());
-        settle();
+        runUntilIdle();
         assertThat(stored.config()).isEmpty();
 
-        wish = wish("services: {sentinelAnnouncesMasterPort: true}", "old", "old");
-        settle();
+        desired = desired("services: {sentinelAnnouncesMasterPort: true}", "old", "old");
+        runUntilIdle();
         assertThat(stored.config()).containsEntry(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT, "yes");
 
-        wish = wish("services: {sentinelAnnouncesMasterPort: false}", "old", "old");
-        settle();
+        desired = desired("services: {sentinelAnnouncesMasterPort: false}", "old", "old");
+        runUntilIdle();
         assertThat(stored.config()).containsEntry(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT, "no");
     }
 
     @Test
     void the_master_tries_nothing_while_a_replica_may_come_back() {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
-        wish = wish("config: {hz: x}", "old", "old");
+        desired = desired("config: {hz: x}", "old", "old");
 
-        assertThat(settle().message()).isEqualTo("spec.config[hz] is waiting for a reachable replica to validate it");
+        assertThat(runUntilIdle().message()).isEqualTo("spec.config[hz] is waiting for a reachable replica to validate it");
         assertThat(calls).isEmpty();
     }
 
     @Test
     void nodes_that_all_refuse_to_start_get_the_change_untried() {
         held.keySet().forEach(node -> states.put(node, State.REFUSES_TO_RUN));
-        wish = wish("config: {hz: x}", "old", "old");
+        desired = desired("config: {hz: x}", "old", "old");
 
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
         assertThat(stored.config()).containsKey("hz");
     }
 
     @Test
     void a_refused_setting_is_not_stored_and_holds_up_no_user_and_no_password() {
-        wish = wish(
+        desired = desired(
                 "{config: {hz: wrong}, auth: {users: [{name: u, rules: +get, secretRef: {name: s}}]}}", "new", "new");
 
-        assertThat(settle().reason()).isEqualTo("ConfigRejected");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigRejected");
         assertThat(stored.config()).containsOnlyKeys(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT);
         assertThat(stored.users()).containsKey("u");
         assertThat(stored.setPasswords()).containsExactly("new");
@@ -191,36 +191,36 @@ final class ProfilePlannerTest {
 
     @Test
     void a_key_that_needs_a_restart_is_named_until_all_nodes_are_new() {
-        wish = wish("config: {databases: '4', hz: x}", "old", "old");
+        desired = desired("config: {databases: '4', hz: x}", "old", "old");
         isUpToDate = false;
-        assertThat(settle().message()).startsWith("spec.config[databases]: takes effect only at startup");
+        assertThat(runUntilIdle().message()).startsWith("spec.config[databases]: takes effect only at startup");
 
         isUpToDate = true;
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
     }
 
     @Test
     void the_grace_of_an_old_password_begins_when_all_that_serve_take_the_new_one() {
         states.put("a", State.OUT_OF_REACH);
-        wish = wish("{}", "new", "old");
-        assertThat(settle().message()).isEqualTo("Not confirmed by a");
+        desired = desired("{}", "new", "old");
+        assertThat(runUntilIdle().message()).isEqualTo("Not confirmed by a");
         assertThat(published).isEqualTo("old");
 
         now = now.plusSeconds(9_000);
         states.clear();
-        assertThat(settle().until()).contains(now.plusSeconds(3_600));
+        assertThat(runUntilIdle().until()).contains(now.plusSeconds(3_600));
         assertThat(held.values()).allMatch(profile -> takes(profile, "old") && takes(profile, "new"));
 
         now = now.plusSeconds(3_600);
-        assertThat(settle().until()).isEmpty();
+        assertThat(runUntilIdle().until()).isEmpty();
         assertThat(held.values()).allMatch(profile -> !takes(profile, "old") && takes(profile, "new"));
     }
 
     @Test
     void a_password_that_cannot_be_read_stays_as_it_was() {
-        wish = DesiredRuntimeConfig.of(SpecYaml.spec("{}"), Map.of(), Optional.empty());
+        desired = DesiredRuntimeConfig.of(SpecYaml.spec("{}"), Map.of(), Optional.empty());
 
-        assertThat(settle().reason()).isEqualTo("SecretMissing");
+        assertThat(runUntilIdle().reason()).isEqualTo("SecretMissing");
         assertThat(calls).isEmpty();
     }
 
@@ -229,7 +229,7 @@ final class ProfilePlannerTest {
         RuntimeConfig ahead = stored.after(stored.serial() + 5);
         held.put("a", ahead);
 
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
         assertThat(held.values()).allMatch(profile -> profile.serial() > ahead.serial());
     }
 
@@ -239,7 +239,7 @@ final class ProfilePlannerTest {
         for (int i = 0; i < 5_000; i++) {
             switch (random.nextInt(12)) {
                 case 0 ->
-                    wish = wish("auth: {rotationGraceSeconds: 0}", "c" + random.nextInt(3), "n" + random.nextInt(3));
+                    desired = desired("auth: {rotationGraceSeconds: 0}", "c" + random.nextInt(3), "n" + random.nextInt(3));
                 case 1 -> states.put(List.of("a", "b", "c").get(random.nextInt(3)), State.OUT_OF_REACH);
                 case 2 -> states.clear();
                 default -> {}
@@ -247,8 +247,8 @@ final class ProfilePlannerTest {
             assertNobodyIsLockedOut("seed 13, step " + i + ": " + step());
         }
         states.clear();
-        assertThat(settle().reason()).isEqualTo("ConfigApplied");
-        assertThat(stored.setPasswords()).containsExactly(wish.setPassword().orElseThrow());
+        assertThat(runUntilIdle().reason()).isEqualTo("ConfigApplied");
+        assertThat(stored.setPasswords()).containsExactly(desired.setPassword().orElseThrow());
     }
 
     private void assertNobodyIsLockedOut(String where) {
@@ -304,7 +304,7 @@ final class ProfilePlannerTest {
     ///
     /// @return the number of steps taken
     private int rotate(String password, int maxSteps) {
-        wish = wish("auth: {rotationGraceSeconds: 0}", password, password);
+        desired = desired("auth: {rotationGraceSeconds: 0}", password, password);
         int steps = 0;
         while (steps < maxSteps && !(step() instanceof Idle)) {
             steps++;

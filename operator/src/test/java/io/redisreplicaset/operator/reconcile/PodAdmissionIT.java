@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Admission of a set's pods by a real API server, under a ResourceQuota and on OpenShift.
 final class PodAdmissionIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String NAMESPACE = "admitted";
 
     @RegisterExtension
@@ -38,7 +38,7 @@ final class PodAdmissionIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_quota_is_forgiven_only_where_the_old_pod_makes_room_enough() {
+    void an_exceeded_quota_is_ignored_only_if_deleting_the_old_pod_frees_enough() {
         create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(NAMESPACE));
         ResourceQuota quota = (ResourceQuota) create("""
                 apiVersion: v1
@@ -51,7 +51,7 @@ final class PodAdmissionIT {
                 quota.getSpec().getHard(), Map.of("pods", new Quantity("3"), "limits.memory", new Quantity("3Gi"))));
         client.resource(quota).updateStatus();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(refusal("1453Mi"))
                         .hasValueSatisfying(why -> assertThat(why).contains("exceeded quota: tight")));
         assertThat(refusal("1452Mi")).isEmpty();
@@ -92,7 +92,7 @@ final class PodAdmissionIT {
                   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
                 """);
         try {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(PodSecurityIds.fitted(client, pod).getSpec().getSecurityContext())
                         .isEqualTo(withoutIds);
                 assertThat(PodSecurityIds.fitted(client, job)
@@ -104,7 +104,7 @@ final class PodAdmissionIT {
         } finally {
             // Other tests share the server.
             client.resource(group).delete();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> PodSecurityIds.fitted(client, pod).equals(pod));
         }
     }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 final class ConditionReportTest {
     @Test
     void a_master_that_the_service_does_not_lead_to_is_not_available() {
-        ClusterView view = Scene.atRest().view();
+        ClusterView view = ViewFixture.atRest().view();
         for (String endpoint : List.of("", "cache-1", "cache-0")) {
             ObservedSet observed =
                     new ObservedSet(view.observed().nodes(), Optional.of(new MasterEndpoint(endpoint, view.now())));
-            Scene scene = new Scene(new ClusterView(view.record(), observed, view.intent(), view.now()));
+            ViewFixture scene = new ViewFixture(new ClusterView(view.record(), observed, view.intent(), view.now()));
 
             for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
                 assertThat(line(scene, type))
@@ -38,7 +38,7 @@ final class ConditionReportTest {
 
     @Test
     void of_a_set_at_rest_everything_good_holds_and_nothing_bad() {
-        assertThat(lines(Scene.atRest())).containsExactly("""
+        assertThat(lines(ViewFixture.atRest())).containsExactly("""
                 Accepted True Valid: The spec is valid
                 Ready True AllNodesReady: 3 of 3 nodes are ready
                 MasterAvailable True MasterServes: cache-0 is master of epoch 1
@@ -52,7 +52,7 @@ final class ConditionReportTest {
 
     @Test
     void all_conditions_carry_the_generation_that_they_were_judged_by() {
-        Scene scene = Scene.atRest();
+        ViewFixture scene = ViewFixture.atRest();
 
         assertThat(ConditionReport.of(scene.view(), scene.step(), 12))
                 .allMatch(condition -> condition.observedGeneration() == 12);
@@ -61,10 +61,10 @@ final class ConditionReportTest {
     @Test
     void a_node_that_is_not_ready_is_counted() {
         assertThat(line(
-                        Scene.of(
-                                SceneNode.master(0),
-                                SceneNode.replica(1).notReady(),
-                                SceneNode.replica(2).absent()),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0),
+                                ObservedNodeBuilder.replica(1).notReady(),
+                                ObservedNodeBuilder.replica(2).absent()),
                         ConditionType.READY))
                 .isEqualTo("Ready False NodesNotReady: 1 of 3 nodes are ready");
     }
@@ -72,7 +72,7 @@ final class ConditionReportTest {
     @Test
     void a_set_whose_nodes_are_ready_and_whose_master_does_not_answer_is_not() {
         assertThat(line(
-                        Scene.of(SceneNode.master(0).silent(), SceneNode.replica(1), SceneNode.replica(2)),
+                        ViewFixture.of(ObservedNodeBuilder.master(0).silent(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
                         ConditionType.READY))
                 .isEqualTo("Ready False NoMaster: 3 of 3 nodes are ready, and none of them serves as master");
     }
@@ -80,26 +80,26 @@ final class ConditionReportTest {
     @Test
     void a_set_that_never_had_a_master_has_none() {
         assertThat(line(
-                        Scene.of(SceneNode.joining(0), SceneNode.joining(1), SceneNode.joining(2))
+                        ViewFixture.of(ObservedNodeBuilder.joining(0), ObservedNodeBuilder.joining(1), ObservedNodeBuilder.joining(2))
                                 .with(SetRecord.initial("1")),
                         ConditionType.MASTER_AVAILABLE))
                 .startsWith("MasterAvailable False NoMaster: The set has no master yet: ");
     }
 
     @Test
-    void a_master_that_does_not_answer_serves_nobody() {
+    void an_unresponsive_master_is_not_available() {
         assertThat(line(
-                        Scene.of(SceneNode.master(0).silent(), SceneNode.replica(1), SceneNode.replica(2)),
+                        ViewFixture.of(ObservedNodeBuilder.master(0).silent(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable False NoMaster: cache-0 does not serve as master: the master is " + "suspected to be down");
     }
 
     @Test
     void a_disk_that_fails_is_named_with_what_that_costs() {
-        Scene scene = Scene.of(
-                SceneNode.master(0).withDiskError("No space left on device"),
-                SceneNode.replica(1).withDiskError("Read-only file system"),
-                SceneNode.replica(2));
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0).withDiskError("No space left on device"),
+                ObservedNodeBuilder.replica(1).withDiskError("Read-only file system"),
+                ObservedNodeBuilder.replica(2));
 
         assertThat(line(scene, ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable False DiskFailing: cache-0 is master of epoch 1 and may refuse writes,"
@@ -111,7 +111,7 @@ final class ConditionReportTest {
 
     @Test
     void a_master_that_cannot_promise_says_what_its_relief_waits_for() {
-        Scene scene = Scene.of(SceneNode.master(0).onReadOnlyDisk(), SceneNode.replica(1), SceneNode.replica(2));
+        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0).onReadOnlyDisk(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2));
 
         assertThat(line(scene, ConditionType.MASTER_AVAILABLE))
                 .startsWith("MasterAvailable False DiskFailing: cache-0 is master of epoch 1 and may refuse writes,"
@@ -119,9 +119,9 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_master_that_hears_no_majority_is_there_and_takes_no_writes() {
+    void a_master_that_reaches_no_majority_is_reported_as_rejecting_writes() {
         assertThat(line(
-                        Scene.of(SceneNode.master(0).withWritesClosed(), SceneNode.replica(1), SceneNode.replica(2)),
+                        ViewFixture.of(ObservedNodeBuilder.master(0).withWritesClosed(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable False WritesClosed: cache-0 is master of epoch 1 but rejects " + "writes: it cannot reach a majority of the set");
     }
@@ -129,17 +129,17 @@ final class ConditionReportTest {
     @Test
     void a_master_that_holds_writes_for_a_switchover_is_available() {
         assertThat(line(
-                        Scene.of(SceneNode.master(0).paused(), SceneNode.replica(1), SceneNode.replica(2)),
+                        ViewFixture.of(ObservedNodeBuilder.master(0).paused(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable True MasterServes: cache-0 is master of epoch 1");
     }
 
     @Test
     void a_replica_that_could_not_apply_a_write_says_so_in_its_own_words_although_it_is_synced_again() {
-        Scene scene = Scene.of(
-                SceneNode.master(0),
-                SceneNode.replica(1),
-                SceneNode.replica(2).failing("could not apply 'hset' of its master: unknown command 'HSET'"));
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1),
+                ObservedNodeBuilder.replica(2).failing("could not apply 'hset' of its master: unknown command 'HSET'"));
 
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
                 .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-2 could not apply 'hset' of its master:"
@@ -148,14 +148,14 @@ final class ConditionReportTest {
 
     @Test
     void each_replica_says_what_it_lacks() {
-        Scene scene = Scene.of(
-                        SceneNode.master(0),
-                        SceneNode.replica(1).absent(),
-                        SceneNode.replica(2).silent(),
-                        SceneNode.replica(3).copying(),
-                        SceneNode.replica(4).ofEpoch(0),
-                        SceneNode.replica(5).following(3).withoutLink(900),
-                        SceneNode.joining(6))
+        ViewFixture scene = ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1).absent(),
+                        ObservedNodeBuilder.replica(2).silent(),
+                        ObservedNodeBuilder.replica(3).inFullSync(),
+                        ObservedNodeBuilder.replica(4).ofEpoch(0),
+                        ObservedNodeBuilder.replica(5).following(3).withoutLink(900),
+                        ObservedNodeBuilder.joining(6))
                 .wanting(7);
 
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
@@ -165,24 +165,24 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_majority_of_voters_that_does_not_answer_is_told_with_the_numbers() {
+    void a_missing_majority_is_reported_with_the_voter_counts() {
         assertThat(line(
-                        Scene.of(
-                                SceneNode.master(0),
-                                SceneNode.replica(1).silent(),
-                                SceneNode.replica(2).onDisk("another")),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0),
+                                ObservedNodeBuilder.replica(1).silent(),
+                                ObservedNodeBuilder.replica(2).onDisk("another")),
                         ConditionType.QUORUM_MET))
                 .isEqualTo("QuorumMet False VotersMissing: 1 of 3 voters answer, 2 are needed");
     }
 
     @Test
     void both_groups_are_counted_while_a_change_of_voters_is_unfinished() {
-        SetRecord record = Scene.atRest().view().record();
+        SetRecord record = ViewFixture.atRest().view().record();
         VoterGroup two = new VoterGroup(
-                List.of(SceneNode.master(0).voter(), SceneNode.replica(1).voter()), 2);
+                List.of(ObservedNodeBuilder.master(0).voter(), ObservedNodeBuilder.replica(1).voter()), 2);
 
         assertThat(line(
-                        Scene.of(SceneNode.master(0), SceneNode.replica(1).silent(), SceneNode.replica(2))
+                        ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).silent(), ObservedNodeBuilder.replica(2))
                                 .with(record.withVoters(record.config(), Optional.of(two))),
                         ConditionType.QUORUM_MET))
                 .isEqualTo("QuorumMet False VotersMissing: 2 of 3 voters answer, 2 are needed; 1 of 2 voters answer, 2"
@@ -191,25 +191,25 @@ final class ConditionReportTest {
 
     @Test
     void a_set_without_voters_has_no_quorum() {
-        assertThat(line(Scene.atRest().with(SetRecord.initial("1")), ConditionType.QUORUM_MET))
+        assertThat(line(ViewFixture.atRest().with(SetRecord.initial("1")), ConditionType.QUORUM_MET))
                 .isEqualTo("QuorumMet False NoVoters: The set has no voters yet");
     }
 
     @Test
     void a_set_that_is_being_changed_progresses() {
-        Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1), SceneNode.replica(2), SceneNode.replica(3));
+        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2), ObservedNodeBuilder.replica(3));
 
         assertThat(line(scene, ConditionType.PROGRESSING)).isEqualTo("Progressing True Scaling: nodes are being removed");
     }
 
     @Test
     void a_set_that_waits_for_a_person_does_not_progress_and_says_what_is_at_stake() {
-        Scene scene = Scene.atRest();
+        ViewFixture scene = ViewFixture.atRest();
         FailoverStep step = new FailoverStep(
                 List.of(
                         Action.emit(Reason.FAILOVER_BLOCKED, "two beginnings"),
                         Action.emit(Reason.DATA_LOSS_RISK, "two beginnings. To go on …")),
-                CoordinatorState.fresh("somebody", Scene.NOW),
+                CoordinatorState.fresh("somebody", ViewFixture.NOW),
                 Phase.BLOCKED,
                 "two beginnings");
 
@@ -222,12 +222,12 @@ final class ConditionReportTest {
     }
 
     @Test
-    void a_refused_spec_is_told_with_all_that_is_wrong() {
+    void a_rejected_spec_is_reported_with_all_its_problems() {
         SetCondition refused = ConditionReport.refused(
                 List.of(
                         new Problem("spec.replicas", "1 to 9", "0"),
                         new Problem("spec.config[port]", "a key that the operator does not own", "'port'")),
-                Scene.NOW,
+                ViewFixture.NOW,
                 3);
 
         assertThat(line(refused))
@@ -237,11 +237,11 @@ final class ConditionReportTest {
 
     @Test
     void a_paused_set_says_so() {
-        assertThat(line(ConditionReport.paused(true, Scene.NOW, 3)))
+        assertThat(line(ConditionReport.paused(true, ViewFixture.NOW, 3)))
                 .isEqualTo("Paused True Paused: spec.paused is true: no failover, no repair, no change of any kind");
     }
 
-    private static String line(Scene scene, ConditionType type) {
+    private static String line(ViewFixture scene, ConditionType type) {
         return ConditionReport.of(scene.view(), scene.step(), 1).stream()
                 .filter(condition -> condition.type() == type)
                 .map(ConditionReportTest::line)
@@ -249,11 +249,11 @@ final class ConditionReportTest {
                 .orElseThrow();
     }
 
-    private static List<String> lines(Scene scene) {
+    private static List<String> lines(ViewFixture scene) {
         return lines(scene, scene.step());
     }
 
-    private static List<String> lines(Scene scene, FailoverStep step) {
+    private static List<String> lines(ViewFixture scene, FailoverStep step) {
         return ConditionReport.of(scene.view(), step, 1).stream()
                 .map(ConditionReportTest::line)
                 .toList();

@@ -17,7 +17,7 @@ final class HealthReportTest {
     private static final Obstacle QUOTA = Obstacle.of("creating node cache-2: exceeded quota: team");
     private static final Obstacle WEBHOOK = Obstacle.of("Pod cache-1: failed calling webhook");
 
-    private final Scene scene = Scene.atRest();
+    private final ViewFixture scene = ViewFixture.atRest();
     private final RedisReplicaSetStatus running =
             StatusReport.of(RedisReplicaSetStatus.empty(), scene.view(), scene.step(), 1, "");
 
@@ -58,7 +58,7 @@ final class HealthReportTest {
 
         assertThat(obstructed.phaseReason())
                 .isEqualTo("3 of 3 nodes serve; obstructed: " + QUOTA.message() + " (and 1 more)");
-        assertThat(HealthReport.describe(obstructed, List.of(WEBHOOK, QUOTA), Scene.NOW.plusSeconds(9)))
+        assertThat(HealthReport.describe(obstructed, List.of(WEBHOOK, QUOTA), ViewFixture.NOW.plusSeconds(9)))
                 .isEqualTo(obstructed);
         assertThat(describe(obstructed)).isEqualTo(describe(running));
     }
@@ -81,7 +81,7 @@ final class HealthReportTest {
 
     @Test
     void an_invalid_spec_stalls_the_set() {
-        SetCondition refused = ConditionReport.refused(List.of(), Scene.NOW, 1);
+        SetCondition refused = ConditionReport.refused(List.of(), ViewFixture.NOW, 1);
 
         assertThat(summary(describe(running.toBuilder()
                         .phase(Phase.INVALID)
@@ -91,7 +91,7 @@ final class HealthReportTest {
     }
 
     private static RedisReplicaSetStatus describe(RedisReplicaSetStatus status, Obstacle... obstacles) {
-        return HealthReport.describe(status, List.of(obstacles), Scene.NOW);
+        return HealthReport.describe(status, List.of(obstacles), ViewFixture.NOW);
     }
 
     private static List<String> summary(RedisReplicaSetStatus status) {

@@ -83,7 +83,7 @@ final class IntentReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "17.0", "0x11", "99999999999999999999", "-1"})
-    void a_permission_that_names_no_epoch_permits_nothing_and_is_told(String text) {
+    void an_approval_without_an_epoch_permits_nothing_and_is_reported(String text) {
         RedisReplicaSet set = annotated(Map.of("redisreplicaset.io/allow-data-loss", text));
         set.setStatus(RedisReplicaSetStatus.empty().toBuilder().epoch(17).build());
 
@@ -95,7 +95,7 @@ final class IntentReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cache-5", "cache", "cache--1", "cache-00", "other-0"})
-    void a_switchover_to_a_node_that_is_not_wanted_is_told_and_not_tried(String name) {
+    void a_switchover_to_an_unknown_node_is_reported_and_not_tried(String name) {
         RedisReplicaSet set = annotated(Map.of("redisreplicaset.io/switchover-to", name));
 
         assertThat(IntentReader.intent(set, "r").switchoverTo()).isEmpty();

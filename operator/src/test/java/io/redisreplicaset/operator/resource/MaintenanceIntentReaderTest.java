@@ -25,9 +25,9 @@ final class MaintenanceIntentReaderTest {
                 SpecYaml.set("cache", "update: {master: Supervised, stabilizationSeconds: 9, maxLagBytes: 5}");
         set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/approve-master-update", "r1"));
 
-        assertThat(MaintenanceIntentReader.upkeep(set, "r1").pace())
+        assertThat(MaintenanceIntentReader.upkeep(set, "r1").rolloutGates())
                 .isEqualTo(new RolloutGates(true, Duration.ofSeconds(9), 5, Optional.empty()));
-        assertThat(MaintenanceIntentReader.upkeep(set, "r2").pace().masterIsApproved())
+        assertThat(MaintenanceIntentReader.upkeep(set, "r2").rolloutGates().masterIsApproved())
                 .isFalse();
     }
 
@@ -36,7 +36,7 @@ final class MaintenanceIntentReaderTest {
         RedisReplicaSet set = SpecYaml.set("cache", "topology: {type: Tree, maxFanOut: 3}");
         set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/fenced-nodes", "cache-1, cache-2,"));
 
-        assertThat(IntentReader.intent(set, "r1").upkeep())
+        assertThat(IntentReader.intent(set, "r1").maintenance())
                 .isEqualTo(new MaintenanceIntent(3, RolloutGates.DEFAULT, Set.of("cache-1", "cache-2"), false));
     }
 }

@@ -54,7 +54,7 @@ final class StatusRecordCodecTest {
     @EnumSource
     void every_kind_of_attempt_comes_back(FailoverKind kind) {
         for (FailoverStage stage : FailoverStage.values()) {
-            SetRecord record = Scene.atRest().view().record().withAttempt(Optional.of(attempt(kind, stage)));
+            SetRecord record = ViewFixture.atRest().view().record().withAttempt(Optional.of(attempt(kind, stage)));
 
             RedisReplicaSetStatus written =
                     StatusRecordCodec.write(EMPTY, record, TEN).build();
@@ -82,7 +82,7 @@ final class StatusRecordCodecTest {
                 .build();
 
         RedisReplicaSetStatus after = StatusRecordCodec.write(
-                        before, Scene.atRest().view().record(), TEN)
+                        before, ViewFixture.atRest().view().record(), TEN)
                 .build();
 
         assertThat(after)
@@ -98,7 +98,7 @@ final class StatusRecordCodecTest {
 
     @Test
     void a_new_masters_time_begins_when_it_is_written() {
-        SetRecord record = Scene.atRest().view().record();
+        SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus first =
                 StatusRecordCodec.write(EMPTY, record, TEN).build();
 
@@ -111,7 +111,7 @@ final class StatusRecordCodecTest {
 
     @Test
     void a_master_that_stays_keeps_its_time_also_in_a_later_epoch() {
-        SetRecord record = Scene.atRest().view().record();
+        SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus first =
                 StatusRecordCodec.write(EMPTY, record, TEN).build();
 
@@ -123,7 +123,7 @@ final class StatusRecordCodecTest {
 
     @Test
     void an_attempt_that_has_ended_leaves_nothing() {
-        SetRecord record = Scene.atRest().view().record();
+        SetRecord record = ViewFixture.atRest().view().record();
         RedisReplicaSetStatus during = StatusRecordCodec.write(
                         EMPTY,
                         record.withAttempt(Optional.of(attempt(FailoverKind.FAILOVER, FailoverStage.FENCING))),
@@ -149,7 +149,7 @@ final class StatusRecordCodecTest {
                 TEN);
 
         RedisReplicaSetStatus written = StatusRecordCodec.write(
-                        EMPTY, Scene.atRest().view().record().withAttempt(Optional.of(attempt)), TEN)
+                        EMPTY, ViewFixture.atRest().view().record().withAttempt(Optional.of(attempt)), TEN)
                 .build();
 
         assertThat(StatusRecordCodec.read("7", written).attempt().orElseThrow().reason())

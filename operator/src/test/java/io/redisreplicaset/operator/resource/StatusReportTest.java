@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 
 final class StatusReportTest {
     private static final RedisReplicaSetStatus EMPTY = RedisReplicaSetStatus.empty();
-    private static final Instant LATER = Scene.NOW.plusSeconds(3600);
+    private static final Instant LATER = ViewFixture.NOW.plusSeconds(3600);
 
     @Test
-    void tells_how_many_nodes_there_are_and_how_many_are_ready_and_up_to_date() {
-        Scene scene = Scene.of(
-                        SceneNode.master(0),
-                        SceneNode.replica(1).notReady(),
-                        SceneNode.replica(2).ofRevision("older"),
-                        SceneNode.replica(3))
+    void reports_the_total_ready_and_updated_node_counts() {
+        ViewFixture scene = ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1).notReady(),
+                        ObservedNodeBuilder.replica(2).ofRevision("older"),
+                        ObservedNodeBuilder.replica(3))
                 .wanting(3);
 
         RedisReplicaSetStatus status = report(EMPTY, scene);
@@ -30,17 +30,17 @@ final class StatusReportTest {
         assertThat(status.replicas()).isEqualTo(4);
         assertThat(status.readyReplicas()).as("of those that are wanted").isEqualTo(2);
         assertThat(status.updatedReplicas()).isEqualTo(3);
-        assertThat(status.revision()).isEqualTo(Scene.REVISION);
+        assertThat(status.revision()).isEqualTo(ViewFixture.REVISION);
         assertThat(status.selector()).isEqualTo("redisreplicaset.io/set=cache");
         assertThat(status.observedGeneration()).isEqualTo(5);
     }
 
     @Test
     void a_node_that_does_not_run_is_quoted_where_people_look_first() {
-        Scene scene = Scene.of(
-                        SceneNode.master(0),
-                        SceneNode.replica(1),
-                        SceneNode.replica(2).refusingToRun("tls-port: wanted 0"))
+        ViewFixture scene = ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1),
+                        ObservedNodeBuilder.replica(2).refusingToRun("tls-port: wanted 0"))
                 .wanting(3);
 
         RedisReplicaSetStatus status = report(EMPTY, scene);
@@ -54,27 +54,27 @@ final class StatusReportTest {
     }
 
     @Test
-    void tells_how_far_a_node_is_that_loads_its_data() {
-        Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1).loaded(40), SceneNode.replica(2))
+    void reports_loading_progress() {
+        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).loaded(40), ObservedNodeBuilder.replica(2))
                 .wanting(3);
 
         assertThat(report(EMPTY, scene).phaseReason()).endsWith("; cache-1: 40 % of the data is loaded");
     }
 
     @Test
-    void tells_how_far_a_long_save_is() {
-        Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1).saved(60), SceneNode.replica(2))
+    void reports_the_progress_of_a_long_save() {
+        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).saved(60), ObservedNodeBuilder.replica(2))
                 .wanting(3);
 
         assertThat(report(EMPTY, scene).phaseReason()).endsWith("; cache-1: 60 % of the data is saved");
     }
 
     @Test
-    void tells_of_each_node_what_it_is_and_whom_it_follows() {
-        Scene scene = Scene.of(
-                SceneNode.master(0),
-                SceneNode.replica(1).copying(),
-                SceneNode.replica(2).following(1));
+    void reports_the_role_and_upstream_of_each_node() {
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1).inFullSync(),
+                ObservedNodeBuilder.replica(2).following(1));
 
         assertThat(report(EMPTY, scene).nodes())
                 .containsExactly(
@@ -85,7 +85,7 @@ final class StatusReportTest {
                                 true,
                                 LinkStatus.NONE,
                                 true,
-                                Scene.REVISION,
+                                ViewFixture.REVISION,
                                 "disk-0",
                                 "disk-0-process-1"),
                         new DataNodeStatus(
@@ -95,7 +95,7 @@ final class StatusReportTest {
                                 true,
                                 LinkStatus.SYNC,
                                 true,
-                                Scene.REVISION,
+                                ViewFixture.REVISION,
                                 "disk-1",
                                 "disk-1-process-1"),
                         new DataNodeStatus(
@@ -105,68 +105,68 @@ final class StatusReportTest {
                                 true,
                                 LinkStatus.UP,
                                 true,
-                                Scene.REVISION,
+                                ViewFixture.REVISION,
                                 "disk-2",
                                 "disk-2-process-1"));
     }
 
     @Test
-    void an_upstream_that_is_none_of_the_sets_is_told_by_its_address() {
-        Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1).following(7), SceneNode.replica(2));
+    void an_upstream_outside_the_set_is_reported_by_its_address() {
+        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).following(7), ObservedNodeBuilder.replica(2));
 
         assertThat(report(EMPTY, scene).nodes().get(1).upstream()).isEqualTo("10.0.0.8:6379");
     }
 
     @Test
-    void of_a_node_that_does_not_answer_only_what_the_runtime_knows_is_told() {
-        Scene scene = Scene.of(
-                SceneNode.master(0), SceneNode.replica(1), SceneNode.replica(2).silent());
+    void an_unresponsive_node_has_only_the_fields_that_the_runtime_knows() {
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2).silent());
 
         assertThat(report(EMPTY, scene).nodes().getLast())
-                .isEqualTo(new DataNodeStatus("cache-2", null, null, true, null, false, Scene.REVISION, null, null));
+                .isEqualTo(new DataNodeStatus("cache-2", null, null, true, null, false, ViewFixture.REVISION, null, null));
     }
 
     @Test
     void what_the_failover_protocol_remembers_is_not_touched() {
         RedisReplicaSetStatus before = StatusRecordCodec.write(
-                        EMPTY, Scene.atRest().view().record(), Scene.NOW)
+                        EMPTY, ViewFixture.atRest().view().record(), ViewFixture.NOW)
                 .build();
 
         // This report is computed from a stale record.
-        RedisReplicaSetStatus after = report(before, Scene.atRest().with(SetRecord.initial("1")));
+        RedisReplicaSetStatus after = report(before, ViewFixture.atRest().with(SetRecord.initial("1")));
 
         assertThat(StatusRecordCodec.read("7", after))
-                .isEqualTo(Scene.atRest().view().record());
+                .isEqualTo(ViewFixture.atRest().view().record());
         assertThat(after.masterSince()).isEqualTo(before.masterSince());
     }
 
     @Test
     void a_set_at_rest_has_nothing_to_write_however_much_its_offsets_and_ages_move() {
-        RedisReplicaSetStatus before = report(EMPTY, Scene.atRest());
+        RedisReplicaSetStatus before = report(EMPTY, ViewFixture.atRest());
 
-        Scene later = Scene.at(
+        ViewFixture later = ViewFixture.at(
                 LATER,
-                SceneNode.master(0).at(5_000_000).heard(120),
-                SceneNode.replica(1).at(4_999_000).heard(250),
-                SceneNode.replica(2).at(5_000_000).heard(0));
+                ObservedNodeBuilder.master(0).at(5_000_000).withHeartbeatAge(120),
+                ObservedNodeBuilder.replica(1).at(4_999_000).withHeartbeatAge(250),
+                ObservedNodeBuilder.replica(2).at(5_000_000).withHeartbeatAge(0));
 
-        assertThat(later.view()).isNotEqualTo(Scene.atRest().view());
+        assertThat(later.view()).isNotEqualTo(ViewFixture.atRest().view());
         assertThat(report(before, later)).isEqualTo(before);
     }
 
     @Test
     void a_set_that_lacks_something_has_nothing_to_write_either_while_that_stays_so() {
-        Scene scene = Scene.of(
-                SceneNode.master(0),
-                SceneNode.replica(1).withoutLink(3000),
-                SceneNode.replica(2).absent());
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1).withoutLink(3000),
+                ObservedNodeBuilder.replica(2).absent());
         RedisReplicaSetStatus before = report(EMPTY, scene);
 
-        Scene later = Scene.at(
+        ViewFixture later = ViewFixture.at(
                 LATER,
-                SceneNode.master(0).at(9_999).heard(30),
-                SceneNode.replica(1).withoutLink(3_603_000).heard(77),
-                SceneNode.replica(2).absent());
+                ObservedNodeBuilder.master(0).at(9_999).withHeartbeatAge(30),
+                ObservedNodeBuilder.replica(1).withoutLink(3_603_000).withHeartbeatAge(77),
+                ObservedNodeBuilder.replica(2).absent());
 
         assertThat(before.phase()).isEqualTo(Phase.DEGRADED);
         assertThat(report(before, later)).isEqualTo(before);
@@ -174,22 +174,22 @@ final class StatusReportTest {
 
     @Test
     void a_master_that_cannot_be_replaced_yet_is_written_once() {
-        Scene scene = Scene.of(
-                SceneNode.master(0).silent().notReady(),
-                SceneNode.replica(1).withoutLink(4000).heard(4000),
-                SceneNode.replica(2).absent());
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0).silent().notReady(),
+                ObservedNodeBuilder.replica(1).withoutLink(4000).withHeartbeatAge(4000),
+                ObservedNodeBuilder.replica(2).absent());
         RedisReplicaSetStatus before = report(EMPTY, scene);
 
-        Scene later = Scene.at(
+        ViewFixture later = ViewFixture.at(
                 LATER,
-                SceneNode.master(0).silent().notReady(),
-                SceneNode.replica(1).withoutLink(3_604_000).heard(3_604_000),
-                SceneNode.replica(2).absent());
+                ObservedNodeBuilder.master(0).silent().notReady(),
+                ObservedNodeBuilder.replica(1).withoutLink(3_604_000).withHeartbeatAge(3_604_000),
+                ObservedNodeBuilder.replica(2).absent());
 
         assertThat(report(before, later)).isEqualTo(before);
     }
 
-    private static RedisReplicaSetStatus report(RedisReplicaSetStatus before, Scene scene) {
+    private static RedisReplicaSetStatus report(RedisReplicaSetStatus before, ViewFixture scene) {
         return StatusReport.of(before, scene.view(), scene.step(), 5, "redisreplicaset.io/set=cache");
     }
 }

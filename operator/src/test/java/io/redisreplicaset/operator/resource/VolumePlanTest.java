@@ -20,10 +20,10 @@ final class VolumePlanTest {
                 SpecYaml.spec("persistence: {enabled: true, " + spec + "}").persistence(), List.of(volumes));
     }
 
-    private static VolumePlan.Volume volume(String claim, long requestedMib, long capacityMib) {
+    private static VolumePlan.Volume volume(String pvcName, long requestedMib, long capacityMib) {
         return new VolumePlan.Volume(
-                claim,
-                claim.equals("master"),
+                pvcName,
+                pvcName.equals("master"),
                 requestedMib * MIB,
                 capacityMib * MIB,
                 DiskSpace.UNKNOWN,
@@ -32,12 +32,12 @@ final class VolumePlanTest {
                 true);
     }
 
-    private static VolumePlan.Volume used(long claimMib, long fileSystemMib, int percent) {
+    private static VolumePlan.Volume used(long pvcMib, long fileSystemMib, int percent) {
         return new VolumePlan.Volume(
                 "used",
                 true,
-                claimMib * MIB,
-                claimMib * MIB,
+                pvcMib * MIB,
+                pvcMib * MIB,
                 new DiskSpace(fileSystemMib * MIB, percent),
                 "fast",
                 false,
@@ -59,27 +59,27 @@ final class VolumePlanTest {
     void growth_goes_on_from_every_state_that_a_killed_operator_can_leave() {
         List<String> names = List.of("master", "b", "c");
         for (int state = 0; state < 27; state++) {
-            Map<String, VolumePlan.Volume> claims = new TreeMap<>();
+            Map<String, VolumePlan.Volume> pvcs = new TreeMap<>();
             for (int i = 0, digits = state; i < names.size(); i++, digits /= 3) {
                 // Each PVC is unchanged, being expanded or already expanded.
-                claims.put(names.get(i), volume(names.get(i), digits % 3 > 0 ? 2 : 1, digits % 3 > 1 ? 2 : 1));
+                pvcs.put(names.get(i), volume(names.get(i), digits % 3 > 0 ? 2 : 1, digits % 3 > 1 ? 2 : 1));
             }
-            for (int turn = 0; turn <= names.size(); turn++) {
-                growOne(claims);
+            for (int round = 0; round <= names.size(); round++) {
+                growOne(pvcs);
             }
-            assertThat(claims.values()).as("from state %d", state).allMatch(each -> each.capacityBytes() == 2 * MIB);
+            assertThat(pvcs.values()).as("from state %d", state).allMatch(each -> each.capacityBytes() == 2 * MIB);
         }
     }
 
     /// Runs one reconcile of a restarted operator, then lets the storage driver finish the expansion.
-    private static void growOne(Map<String, VolumePlan.Volume> claims) {
-        plan("size: 2Mi", claims.values().toArray(VolumePlan.Volume[]::new))
+    private static void growOne(Map<String, VolumePlan.Volume> pvcs) {
+        plan("size: 2Mi", pvcs.values().toArray(VolumePlan.Volume[]::new))
                 .next()
                 .ifPresent(growth -> {
-                    assertThat(claims.values()).noneMatch(VolumePlan.Volume::isGrowing);
-                    claims.put(growth.claim(), volume(growth.claim(), 2, 1));
+                    assertThat(pvcs.values()).noneMatch(VolumePlan.Volume::isGrowing);
+                    pvcs.put(growth.pvc(), volume(growth.pvc(), 2, 1));
                 });
-        claims.replaceAll((name, each) -> each.isGrowing() ? volume(name, 2, 2) : each);
+        pvcs.replaceAll((name, each) -> each.isGrowing() ? volume(name, 2, 2) : each);
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// requests, the set has a master within a bounded time, as long as a majority that includes the master is available.
 final class BadDiskSimTest {
     private static final int SEEDS = 300;
-    private static final long PATIENCE = 20 * VirtualTime.SECOND;
+    private static final long TIMEOUT = 20 * VirtualTime.SECOND;
 
     private static boolean takesWrites(Sim sim) {
         return sim.cluster().processes().stream()
@@ -28,7 +28,7 @@ final class BadDiskSimTest {
     private static void run(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Durability durability = random.nextBoolean() ? Durability.ASYNC : Durability.QUORUM;
-        Schedule at = new Schedule(SimSettings.of(3, durability), Mutation.NONE).begun();
+        Schedule at = new Schedule(SimSettings.of(3, durability), Mutation.NONE).started();
         Sim sim = at.sim();
         String master = sim.store()
                 .record()
@@ -38,7 +38,7 @@ final class BadDiskSimTest {
                 .name();
         String away = "n-" + (1 + random.nextInt(2));
         String bad = random.nextInt(3) > 0 ? master : anyNode(random);
-        sim.isNotCalm();
+        sim.randomizeTiming();
 
         at.pod(away).freeze();
         sim.time().after(random.nextLong(8_000) * VirtualTime.MS, () -> {
@@ -48,23 +48,23 @@ final class BadDiskSimTest {
         for (int i = 0; i < 3; i++) {
             String wanted = anyNode(random);
             long when = random.nextLong(8_000) * VirtualTime.MS;
-            sim.time().after(when, () -> sim.wants(it -> IntentChange.switchover(it, Optional.of(wanted))));
+            sim.time().after(when, () -> sim.changeIntent(it -> IntentChange.switchover(it, Optional.of(wanted))));
         }
-        at.pass(8_000);
+        at.advance(8_000);
 
-        assertThat(sim.runUntil(() -> takesWrites(sim), PATIENCE))
+        assertThat(sim.runUntil(() -> takesWrites(sim), TIMEOUT))
                 .as(
                         "a master while %s is away, seed %d: %s",
                         away, seed, sim.trace().tail())
                 .isTrue();
-        at.pass(10_000);
+        at.advance(10_000);
         assertThat(sim.runUntil(() -> takesWrites(sim), VirtualTime.SECOND))
                 .as(
                         "a master still takes writes, seed %d: %s",
                         seed, sim.trace().tail())
                 .isTrue();
         at.pod(away).thaw();
-        at.pass(20_000);
+        at.advance(20_000);
         assertThat(sim.runUntil(() -> takesWrites(sim), VirtualTime.SECOND))
                 .as("a master when all are back, seed %d: %s", seed, sim.trace().tail())
                 .isTrue();

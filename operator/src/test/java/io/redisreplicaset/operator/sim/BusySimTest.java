@@ -17,7 +17,7 @@ final class BusySimTest {
     private static final SimSettings QUORUM = SimSettings.of(3, Durability.QUORUM);
 
     private static Schedule begun(SimSettings settings) {
-        return new Schedule(settings, Mutation.NONE).begun();
+        return new Schedule(settings, Mutation.NONE).started();
     }
 
     private static void occupy(Schedule at, String node, Work work, long seconds) {
@@ -37,10 +37,10 @@ final class BusySimTest {
     @EnumSource(names = {"KILLABLE_SCRIPT", "WRITING_SCRIPT", "COMMAND"})
     void a_busy_master_keeps_its_role_up_to_the_limit(Work work) {
         Schedule at = begun(QUORUM.withLinkTimeout(2_000));
-        at.pass(5_000);
+        at.advance(5_000);
 
         occupy(at, "n-0", work, 9);
-        at.pass(20_000);
+        at.advance(20_000);
 
         assertThat(at.isMasterOf("n-0", 1)).as(at.sim().trace().tail()).isTrue();
         write(at);
@@ -51,10 +51,10 @@ final class BusySimTest {
     void a_switchover_waits_for_the_masters_command(Work work) {
         Schedule at = begun(QUORUM);
         occupy(at, "n-0", work, 8);
-        at.pass(500);
+        at.advance(500);
 
-        at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
-        at.pass(7_000);
+        at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
+        at.advance(7_000);
 
         assertThat(at.node("n-0").mainThread().isOccupied()).isTrue();
         assertThat(at.sim().store().record().epoch()).isEqualTo(1);
@@ -66,7 +66,7 @@ final class BusySimTest {
         Schedule at = begun(QUORUM);
 
         at.node("n-0").mainThread().occupy(Work.KILLABLE_SCRIPT, MainThread.ENDLESS);
-        at.pass(30_000);
+        at.advance(30_000);
 
         assertThat(at.isMasterOf("n-0", 1)).isTrue();
     }
@@ -81,7 +81,7 @@ final class BusySimTest {
             failOverWith(at, Work.WRITING_SCRIPT, MainThread.ENDLESS);
         }
 
-        at.settled();
+        at.awaitConvergence();
         write(at);
         assertThat(at.sim().events()).doesNotContainKey(Reason.DATA_LOSS_RISK);
     }
@@ -97,7 +97,7 @@ final class BusySimTest {
             failOverWith(at, Work.COMMAND, 15 * VirtualTime.SECOND);
         }
 
-        at.settled();
+        at.awaitConvergence();
         write(at);
     }
 
@@ -108,7 +108,7 @@ final class BusySimTest {
 
         failOverWith(at, Work.COMMAND, MainThread.ENDLESS);
 
-        at.settled();
+        at.awaitConvergence();
         write(at);
         assertThat(at.sim().events()).containsKey(Reason.BUSY_NODE_RESTARTED);
     }
@@ -137,7 +137,7 @@ final class BusySimTest {
 
         at.until(() -> at.sim().cluster().processes().stream()
                 .noneMatch(node -> node.mainThread().isOccupied()));
-        at.settled();
+        at.awaitConvergence();
         write(at);
     }
 
@@ -151,12 +151,12 @@ final class BusySimTest {
     void a_busy_replica_is_not_promoted() {
         Schedule at = begun(QUORUM);
         at.sim().pingsAreOff();
-        at.pass(100);
+        at.advance(100);
         at.node("n-1").mainThread().occupy(Work.WRITING_SCRIPT, MainThread.ENDLESS);
-        at.pass(3_000);
+        at.advance(3_000);
 
         at.loseDisk("n-0");
-        at.pass(3_000);
+        at.advance(3_000);
 
         assertThat(master(at)).isEqualTo("n-2");
         assertThat(at.sim().events()).doesNotContainKey(Reason.FAILOVER_ABORTED);
@@ -165,10 +165,10 @@ final class BusySimTest {
     @Test
     void a_stalled_replica_relays_nothing_and_gets_no_readers_until_it_resumes() {
         Schedule at = begun(QUORUM.with(TopologyType.CHAIN));
-        at.pass(3_000);
+        at.advance(3_000);
 
         at.node("n-1").mainThread().stall();
-        at.pass(4_000);
+        at.advance(4_000);
 
         assertThat(at.pod("n-1").label()).contains(NodeRole.JOINING);
         write(at);
@@ -186,7 +186,7 @@ final class BusySimTest {
 
         at.until(() -> at.isMasterOf("n-1", 2));
         at.until(() -> !master(at).equals("n-1") && at.sim().store().record().epoch() > 2);
-        at.settled();
+        at.awaitConvergence();
         assertThat(at.sim().events()).containsKey(Reason.SWITCHOVER_COMPLETED);
     }
 

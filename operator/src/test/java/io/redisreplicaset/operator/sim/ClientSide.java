@@ -148,7 +148,7 @@ final class ClientSide {
     void drop(String error) {
         subscriptions.close(true);
         if (!clients.isEmpty()) {
-            node.tell("drops", clients.size(), "clients");
+            node.addTrace("drops", clients.size(), "clients");
         }
         for (Client client : List.copyOf(clients)) {
             if (client.parked.isPresent()
@@ -210,7 +210,7 @@ final class ClientSide {
 
         @Override
         public void closed() {
-            node.turn(this::forget);
+            node.runIteration(this::forget);
         }
     }
 }

@@ -93,7 +93,7 @@ final class Cluster {
                 version,
                 views,
                 sim.intent(),
-                sim.settings().leadsClients() ? Optional.of(masterEndpoint) : Optional.empty());
+                sim.settings().routesClients() ? Optional.of(masterEndpoint) : Optional.empty());
     }
 
     /// Publishes the current view to all coordinators.
@@ -111,7 +111,7 @@ final class Cluster {
 
     /// Stalls all watches for `nanos`. They then expire, and a relist returns the current state without the
     /// intermediate changes. Writes still succeed, and the record is read uncached.
-    void watchesStandStill(long nanos) {
+    void stallWatches(long nanos) {
         stale = Optional.of(view());
         sim.time().after(nanos, () -> {
             stale = Optional.empty();
@@ -139,7 +139,7 @@ final class Cluster {
     /// Deletes the pod gracefully.
     void delete(String name) {
         pod(name).filter(pod -> !pod.isDeleting()).ifPresent(pod -> {
-            pod.isToBeDeleted();
+            pod.markDeleting();
             sim.trace().add(name, "deleted");
             changed();
             pod.process()
@@ -166,7 +166,7 @@ final class Cluster {
         });
     }
 
-    void leadClients(String name) {
+    void routeClients(String name) {
         if (!masterEndpoint.equals(name)) {
             masterEndpoint = name;
             sim.trace().add(name, "endpoint");
@@ -203,7 +203,7 @@ final class Cluster {
         if (pod.isGone()) {
             return;
         }
-        pod.isForgotten();
+        pod.markRemoved();
         pods.remove(pod.name());
         if (keepsDisk) {
             keptDisks.put(pod.name(), pod.disk());
@@ -219,9 +219,9 @@ final class Cluster {
     }
 
     private void probe() {
-        boolean isNews = false;
+        boolean hasChanged = false;
         for (Pod pod : List.copyOf(pods.values())) {
-            isNews |= pod.ready(pod.process().filter(this::passesProbe).isPresent() && !pod.isFrozen());
+            hasChanged |= pod.ready(pod.process().filter(this::passesProbe).isPresent() && !pod.isFrozen());
             if (pod.process().isEmpty()) {
                 if (pod.isDeleting()) {
                     remove(pod, sim.settings().persistent());
@@ -230,7 +230,7 @@ final class Cluster {
                 }
             }
         }
-        if (isNews) {
+        if (hasChanged) {
             changed();
         }
         sim.time().after(PROBE_PERIOD, this::probe);

@@ -30,23 +30,23 @@ final class Coordinator {
 
     private final Sim sim;
     private final String name;
-    private final List<Runnable> keptForLater = new ArrayList<>();
+    private final List<Runnable> deferredTasks = new ArrayList<>();
     private Duration clockOffset;
     private Lane toApi;
     private Lane fromApi;
     private int incarnation;
-    private int deeds;
+    private int actionCount;
     private boolean isAlive;
     private boolean isFrozen;
-    private boolean willThink;
+    private boolean isStepScheduled;
     private long wakesAt = Long.MAX_VALUE;
     private String lastReason = "";
     private @Nullable Knowledge knowledge;
 
     /// The in-memory state of one incarnation (one run of the coordinator process).
     private final class Knowledge {
-        final Map<String, Seen> seen = new LinkedHashMap<>();
-        final CoordinatorHands hands;
+        final Map<String, PodObservations> seen = new LinkedHashMap<>();
+        final SimActionExecutor hands;
         CoordinatorState memory;
         Optional<SetRecord> record = Optional.empty();
         Optional<Cluster.View> view = Optional.empty();
@@ -54,7 +54,7 @@ final class Coordinator {
 
         Knowledge(CoordinatorState memory) {
             this.memory = memory;
-            this.hands = new CoordinatorHands(sim, Coordinator.this, memory.coordinator());
+            this.hands = new SimActionExecutor(sim, Coordinator.this, memory.coordinator());
         }
     }
 
@@ -97,12 +97,12 @@ final class Coordinator {
 
     /// Counts a started action that changes a data node, a pod or the record.
     void acted() {
-        deeds++;
+        actionCount++;
     }
 
     /// The number of [#acted] calls across all incarnations.
-    int deeds() {
-        return deeds;
+    int actionCount() {
+        return actionCount;
     }
 
     private Knowledge known() {
@@ -133,7 +133,7 @@ final class Coordinator {
             sim.trace().add(name, "crashes");
             isAlive = false;
             isFrozen = false;
-            keptForLater.clear();
+            deferredTasks.clear();
             toApi = new Lane(sim.network(), name, Sim.API);
             fromApi = new Lane(sim.network(), Sim.API, name);
         }
@@ -145,18 +145,18 @@ final class Coordinator {
 
     void thaw() {
         isFrozen = false;
-        List<Runnable> turns = List.copyOf(keptForLater);
-        keptForLater.clear();
-        turns.forEach(Runnable::run);
+        List<Runnable> tasks = List.copyOf(deferredTasks);
+        deferredTasks.clear();
+        tasks.forEach(Runnable::run);
     }
 
     /// Runs `work` if that incarnation is still alive, deferring it while the process is frozen.
-    void turn(int ofIncarnation, Runnable work) {
+    void runAs(int ofIncarnation, Runnable work) {
         if (!isAlive || ofIncarnation != incarnation) {
             return;
         }
         if (isFrozen) {
-            keptForLater.add(() -> turn(ofIncarnation, work));
+            deferredTasks.add(() -> runAs(ofIncarnation, work));
             return;
         }
         work.run();
@@ -169,18 +169,18 @@ final class Coordinator {
     // ------------------------------------------------------------------ observation
 
     void learnLater(int mine, SetRecord record) {
-        fromApi.send(() -> turn(mine, () -> learn(record)));
+        fromApi.send(() -> runAs(mine, () -> learn(record)));
     }
 
     void learnLater(int mine, Cluster.View view) {
-        fromApi.send(() -> turn(mine, () -> learn(view)));
+        fromApi.send(() -> runAs(mine, () -> learn(view)));
     }
 
     void learn(SetRecord record) {
         Knowledge known = known();
         known.record = Optional.of(
                 known.record.map(before -> Store.newer(before, record)).orElse(record));
-        thinkSoon();
+        scheduleStep();
     }
 
     private void learn(Cluster.View view) {
@@ -193,20 +193,20 @@ final class Coordinator {
                 .keySet()
                 .retainAll(view.pods().stream().map(Cluster.PodView::name).toList());
         for (Cluster.PodView pod : view.pods()) {
-            Seen before = known.seen.get(pod.name());
+            PodObservations before = known.seen.get(pod.name());
             if (before == null || !before.isOf(pod)) {
-                known.seen.put(pod.name(), new Seen(pod, now()));
+                known.seen.put(pod.name(), new PodObservations(pod, now()));
                 known.hands.ask(pod.name());
             } else {
                 before.learn(pod, now());
             }
         }
-        thinkSoon();
+        scheduleStep();
     }
 
     /// Polls a data node immediately, because it has signalled a change.
     void nudge(String node) {
-        turn(incarnation, () -> known().hands.ask(node));
+        runAs(incarnation, () -> known().hands.ask(node));
     }
 
     void learn(String node, String host, Observation<NodeStatus> fact, Optional<RejectedCommand> refusal) {
@@ -214,22 +214,22 @@ final class Coordinator {
             seen.learn(fact);
             refusal.ifPresent(seen::learn);
         });
-        thinkSoon();
+        scheduleStep();
     }
 
-    private void seenAt(String node, String host, Consumer<Seen> learning) {
-        Seen seen = known().seen.get(node);
+    private void seenAt(String node, String host, Consumer<PodObservations> learning) {
+        PodObservations seen = known().seen.get(node);
         if (seen != null && seen.pod().host().equals(host)) {
             learning.accept(seen);
         }
     }
 
     Optional<Cluster.PodView> pod(String node) {
-        return Optional.ofNullable(known().seen.get(node)).map(Seen::pod);
+        return Optional.ofNullable(known().seen.get(node)).map(PodObservations::pod);
     }
 
     private void poll(int mine) {
-        turn(mine, () -> known().seen.keySet().forEach(known().hands::ask));
+        runAs(mine, () -> known().seen.keySet().forEach(known().hands::ask));
         if (isAlive && mine == incarnation) {
             long period = sim.settings().detectionMillis() * VirtualTime.MS / 4;
             sim.time().after(period, () -> poll(mine));
@@ -239,18 +239,18 @@ final class Coordinator {
     // ------------------------------------------------------------------ deciding
 
     /// Schedules one state machine step for all observations made at this instant.
-    void thinkSoon() {
-        if (!willThink) {
-            willThink = true;
+    void scheduleStep() {
+        if (!isStepScheduled) {
+            isStepScheduled = true;
             int mine = incarnation;
             sim.time().after(0, () -> {
-                willThink = false;
-                turn(mine, this::think);
+                isStepScheduled = false;
+                runAs(mine, this::runStep);
             });
         }
     }
 
-    private void think() {
+    private void runStep() {
         Knowledge known = known();
         if (known.record.isEmpty() || known.view.isEmpty()) {
             return;
@@ -280,7 +280,7 @@ final class Coordinator {
         if (nanos < wakesAt || wakesAt <= sim.time().now()) {
             wakesAt = nanos;
             int mine = incarnation;
-            sim.time().at(nanos, () -> turn(mine, this::thinkSoon));
+            sim.time().at(nanos, () -> runAs(mine, this::scheduleStep));
         }
     }
 }

@@ -46,7 +46,7 @@ final class Disk {
     /// Called before a snapshot is written.
     ///
     /// @throws IOException if the disk is full or read-only
-    void requireRoom(long now) throws IOException {
+    void requireFreeSpace(long now) throws IOException {
         requireWritable(now);
         if (now < fullUntil) {
             throw new IOException(FULL);

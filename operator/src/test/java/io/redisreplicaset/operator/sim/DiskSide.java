@@ -25,10 +25,10 @@ final class DiskSide {
     private record Waiting(long number, Consumer<Optional<String>> answer) {}
 
     /// The save at shutdown failed.
-    static final class Unsaved extends RuntimeException {
+    static final class SaveFailed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Unsaved(IOException refused) {
+        SaveFailed(IOException refused) {
             super(refused);
         }
     }
@@ -82,7 +82,7 @@ final class DiskSide {
         }
         Runnable task = () -> {
             String refusal = tryToStore(meta);
-            node.turnAfter(sim.diskNanos(), () -> ended(meta, refusal));
+            node.runIterationAfter(sim.diskNanos(), () -> ended(meta, refusal));
         };
         underWay = task;
         sim.time().after(isSlow ? sim.slowDiskNanos() : sim.diskNanos(), () -> {
@@ -111,7 +111,7 @@ final class DiskSide {
         try {
             store(meta);
         } catch (IOException refused) {
-            throw new Unsaved(refused);
+            throw new SaveFailed(refused);
         }
         queue.writtenDirectly(meta);
         List<Effect> _ = node.membership().persisted(meta, node.now());
@@ -119,26 +119,26 @@ final class DiskSide {
 
     void saveNow() {
         try {
-            disk().requireRoom(sim.time().now());
+            disk().requireFreeSpace(sim.time().now());
         } catch (IOException refused) {
-            throw new Unsaved(refused);
+            throw new SaveFailed(refused);
         }
         disk().save(node.data().save());
     }
 
     /// Calls `answer` once all metadata queued so far is durable or has failed to write.
-    void whenRemembered(Consumer<Optional<String>> answer) {
+    void whenDurable(Consumer<Optional<String>> answer) {
         waiting.add(new Waiting(queue.newestNumber(), answer));
-        answerWhoCanBe();
+        completeWaiters();
     }
 
     void endOfIteration() {
         queue.tick(node.now());
         begin();
-        answerWhoCanBe();
+        completeWaiters();
     }
 
-    private void answerWhoCanBe() {
+    private void completeWaiters() {
         for (Waiting each : List.copyOf(waiting)) {
             boolean isRefused = queue.isRefused(each.number);
             if (isRefused || queue.isOnDisk(each.number)) {

@@ -54,7 +54,7 @@ final class DownstreamSide {
 
     /// The once-per-second replication timer, for pings and link timeouts.
     void everySecond() {
-        node.turnAfter(VirtualTime.SECOND, () -> {
+        node.runIterationAfter(VirtualTime.SECOND, () -> {
             if (node.mainThread().isOccupied()) {
                 everySecond();
                 return;
@@ -104,7 +104,7 @@ final class DownstreamSide {
 
         @Override
         public void closed() {
-            node.turn(() -> replicas.remove(this));
+            node.runIteration(() -> replicas.remove(this));
         }
 
         @Override
@@ -128,7 +128,7 @@ final class DownstreamSide {
 
         private void greet(ReplicaHello said) {
             hello = Optional.of(said);
-            Optional<String> refusal = node.settle(node.membership().onReplicaHello(said, node.now()));
+            Optional<String> refusal = node.applyOutcome(node.membership().onReplicaHello(said, node.now()));
             wire.sendAsServer(refusal.<OfReplication>map(OfReplication.Refused::new)
                     .orElseGet(
                             () -> new OfReplication.Introduced(node.membership().upstreamEpoch())));
@@ -162,9 +162,9 @@ final class DownstreamSide {
                 return;
             }
             NodeData.Saved snapshot = node.data().save();
-            node.tell("copies", snapshot.end(), "to", hello.orElseThrow().name(), "since", why);
+            node.addTrace("copies", snapshot.end(), "to", hello.orElseThrow().name(), "since", why);
             wire.sendAsServer(new OfReplication.FullResync());
-            node.turnAfter(sim.snapshotNanos(), () -> {
+            node.runIterationAfter(sim.snapshotNanos(), () -> {
                 if (isAttached()) {
                     wire.sendAsServer(new OfReplication.Snapshot(snapshot));
                     cursor = snapshot.end();
@@ -179,7 +179,7 @@ final class DownstreamSide {
             try {
                 node.carryOut(node.membership().acked(ack.nodeId(), ack.epoch(), ack.offset()));
             } catch (IllegalArgumentException impossible) {
-                node.tell("bad ack", String.valueOf(impossible.getMessage()));
+                node.addTrace("bad ack", String.valueOf(impossible.getMessage()));
                 drop();
                 return;
             }

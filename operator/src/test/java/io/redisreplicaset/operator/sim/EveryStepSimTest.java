@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Injects every [Mishap] after every coordinator action of every [Undertaking], while a client writes. Runs are
-/// deterministic, so "after the n-th action" identifies an injection point, and all points can be covered. No invariant
-/// may be violated, and the operation must finish without intervention.
+/// Injects every [OperatorFault] after every coordinator action of every [CoordinatorOperation], while a client writes.
+/// Runs are deterministic, so "after the n-th action" identifies an injection point, and all points can be covered. No
+/// invariant may be violated, and the operation must finish without intervention.
 ///
 /// Full coverage takes half a minute with `-Dsim.stride=1`, which `make release` uses. By default the kill is injected
 /// after every action, and each other fault after every fifth.
@@ -20,20 +20,20 @@ final class EveryStepSimTest {
     private static final int STRIDE = Integer.getInteger("sim.stride", 5);
 
     @TestFactory
-    Stream<DynamicTest> whatever_befalls_the_operator_after_whichever_deed_the_work_is_finished() {
-        return Stream.of(Undertaking.values()).flatMap(undertaking -> {
-            int deeds = deedsOf(undertaking);
-            return Stream.of(Mishap.values())
-                    .map(mishap -> dynamicTest(undertaking + ", " + deeds + " deeds: " + mishap, () -> {
-                        int stride = mishap == Mishap.IS_KILLED ? 1 : Math.min(STRIDE, deeds);
-                        for (int deed = 1; deed <= deeds; deed += stride) {
-                            interrupt(undertaking, deed, mishap);
+    Stream<DynamicTest> every_operation_finishes_despite_any_operator_fault_after_any_action() {
+        return Stream.of(CoordinatorOperation.values()).flatMap(undertaking -> {
+            int totalActions = countActions(undertaking);
+            return Stream.of(OperatorFault.values())
+                    .map(mishap -> dynamicTest(undertaking + ", " + totalActions + " deeds: " + mishap, () -> {
+                        int stride = mishap == OperatorFault.IS_KILLED ? 1 : Math.min(STRIDE, totalActions);
+                        for (int actionIndex = 1; actionIndex <= totalActions; actionIndex += stride) {
+                            interrupt(undertaking, actionIndex, mishap);
                         }
                     }));
         });
     }
 
-    private static Schedule before(Undertaking undertaking) {
+    private static Schedule before(CoordinatorOperation undertaking) {
         Schedule at = new Schedule(undertaking.settings(), Mutation.NONE);
         at.sim().begin(1);
         at.coordinator("beta").crash();
@@ -41,44 +41,44 @@ final class EveryStepSimTest {
         return at;
     }
 
-    private static int deedsOf(Undertaking undertaking) {
+    private static int countActions(CoordinatorOperation undertaking) {
         Schedule at = before(undertaking);
         Coordinator leader = at.coordinator("alpha");
-        int earlier = leader.deeds();
+        int earlier = leader.actionCount();
         undertaking.cause(at).run();
-        at.until(() -> leader.deeds() > earlier);
+        at.until(() -> leader.actionCount() > earlier);
         finish(at, undertaking);
-        return leader.deeds() - earlier;
+        return leader.actionCount() - earlier;
     }
 
-    private static void interrupt(Undertaking undertaking, int deed, Mishap mishap) {
+    private static void interrupt(CoordinatorOperation undertaking, int actionIndex, OperatorFault mishap) {
         Schedule at = before(undertaking);
         Coordinator leader = at.coordinator("alpha");
-        int last = leader.deeds() + deed;
+        int last = leader.actionCount() + actionIndex;
         try {
-            at.atOnce(
-                    () -> leader.deeds() == last,
-                    () -> mishap.befall(at.sim(), leader, at.coordinator("beta")),
+            at.immediatelyWhen(
+                    () -> leader.actionCount() == last,
+                    () -> mishap.inject(at.sim(), leader, at.coordinator("beta")),
                     undertaking.cause(at));
             at.sim().runFor(mishap.nanos());
             finish(at, undertaking);
             takeAWrite(at, undertaking);
         } catch (AssertionError | RuntimeException broken) {
             throw new AssertionError(
-                    "after deed " + deed + "\n" + at.sim().trace().tail(), broken);
+                    "after deed " + actionIndex + "\n" + at.sim().trace().tail(), broken);
         }
     }
 
-    private static void finish(Schedule at, Undertaking undertaking) {
+    private static void finish(Schedule at, CoordinatorOperation undertaking) {
         at.until(() -> undertaking.isDone(at)
-                && (undertaking == Undertaking.HIBERNATION || clientsAreLedToTheMaster(at.sim())));
+                && (undertaking == CoordinatorOperation.HIBERNATION || clientsAreLedToTheMaster(at.sim())));
     }
 
-    private static void takeAWrite(Schedule at, Undertaking undertaking) {
-        if (undertaking == Undertaking.HIBERNATION) {
+    private static void takeAWrite(Schedule at, CoordinatorOperation undertaking) {
+        if (undertaking == CoordinatorOperation.HIBERNATION) {
             // Lost writes can be detected only once there is a master again.
-            Undertaking.WAKING_UP.cause(at).run();
-            finish(at, Undertaking.WAKING_UP);
+            CoordinatorOperation.WAKING_UP.cause(at).run();
+            finish(at, CoordinatorOperation.WAKING_UP);
         }
         int answers = at.sim().rules().answers();
         at.until(() -> at.sim().rules().answers() > answers);

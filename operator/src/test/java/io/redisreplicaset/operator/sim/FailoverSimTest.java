@@ -36,7 +36,7 @@ final class FailoverSimTest {
     }
 
     @Test
-    void no_seed_breaks_a_rule_and_every_set_that_can_finds_back() {
+    void no_seed_violates_an_invariant_and_every_recoverable_set_recovers() {
         List<Outcome> outcomes = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .mapToObj(FailoverSimTest::run)
@@ -51,12 +51,12 @@ final class FailoverSimTest {
                 + (SEEDS - whole - failures.size()) + " blocked as they must be, " + failures.size() + " failed");
         assertThat(failures).isEmpty();
         if (SEEDS >= 500) {
-            reachedWhatMatters(outcomes);
+            assertCoverage(outcomes);
         }
     }
 
     /// Asserts that the runs reached the important events. A simulation in which nothing happens proves nothing.
-    private static void reachedWhatMatters(List<Outcome> outcomes) {
+    private static void assertCoverage(List<Outcome> outcomes) {
         Map<Reason, Integer> events = new EnumMap<>(Reason.class);
         outcomes.forEach(
                 outcome -> outcome.events().forEach((reason, times) -> events.merge(reason, times, Integer::sum)));
@@ -92,7 +92,7 @@ final class FailoverSimTest {
     @Test
     void a_seed_gives_the_same_run_again() {
         for (long seed = 1; seed <= 5; seed++) {
-            assertThat(story(seed, Duration.ZERO)).isEqualTo(story(seed, Duration.ZERO));
+            assertThat(traceLines(seed, Duration.ZERO)).isEqualTo(traceLines(seed, Duration.ZERO));
         }
     }
 
@@ -100,20 +100,20 @@ final class FailoverSimTest {
     @Test
     void no_decision_compares_the_clocks_of_two_processes() {
         for (long seed = 1; seed <= 20; seed++) {
-            assertThat(story(seed, Duration.ofDays(-900))).isEqualTo(story(seed, Duration.ZERO));
+            assertThat(traceLines(seed, Duration.ofDays(-900))).isEqualTo(traceLines(seed, Duration.ZERO));
         }
     }
 
-    private static List<String> story(long seed, Duration skew) {
+    private static List<String> traceLines(long seed, Duration skew) {
         SimRun run = new SimRun(seed, Mutation.NONE).withClocksOffBy(skew);
-        run.sim().trace().tellAll();
-        List<String> story = new ArrayList<>();
+        run.sim().trace().keepAll();
+        List<String> traceLines = new ArrayList<>();
         try {
-            story.add(run.run().name());
+            traceLines.add(run.run().name());
         } catch (SimRun.Failure failure) {
-            story.add("failed");
+            traceLines.add("failed");
         }
-        story.addAll(run.sim().trace().all());
-        return story;
+        traceLines.addAll(run.sim().trace().all());
+        return traceLines;
     }
 }

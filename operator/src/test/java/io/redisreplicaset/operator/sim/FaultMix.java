@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 ///
 /// @param meanMillis the mean time between two faults of a kind; absent kinds never occur
 /// @param isGentle whether simultaneous node failures stay within the number that the set tolerates
-record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather weather) {
+record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Conditions networkConditions) {
     enum Kind {
         CUT_NODE,
         CUT_ONE_WAY,
@@ -71,8 +71,8 @@ record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather we
         long min = random.nextLong(VirtualTime.MS / 10, VirtualTime.MS);
         long max = min + random.nextLong(random.nextInt(4) == 0 ? 200 * VirtualTime.MS : 5 * VirtualTime.MS);
         boolean isLossy = random.nextInt(3) == 0;
-        Network.Weather weather =
-                new Network.Weather(min, max, isLossy ? random.nextInt(20) : 0, isLossy ? random.nextInt(10) : 0);
-        return new FaultMix(means, random.nextInt(3) > 0, weather);
+        Network.Conditions networkConditions =
+                new Network.Conditions(min, max, isLossy ? random.nextInt(20) : 0, isLossy ? random.nextInt(10) : 0);
+        return new FaultMix(means, random.nextInt(3) > 0, networkConditions);
     }
 }

@@ -68,7 +68,7 @@ final class IntentChange {
                 switchoverTo,
                 allowDataLoss,
                 false,
-                intent.upkeep(),
+                intent.maintenance(),
                 intent.isRestored());
     }
 }

@@ -48,14 +48,14 @@ final class LogSide {
             return;
         }
         try {
-            node.pod().disk().requireRoom(sim.time().now());
+            node.pod().disk().requireFreeSpace(sim.time().now());
         } catch (IOException refused) {
             trouble = Optional.ofNullable(refused.getMessage());
-            node.turnAfter(VirtualTime.SECOND, () -> isWriting = false);
+            node.runIterationAfter(VirtualTime.SECOND, () -> isWriting = false);
             return;
         }
         node.pod().disk().log(batch.saved, batch.vouches);
-        node.turnAfter(sim.diskNanos(), () -> {
+        node.runIterationAfter(sim.diskNanos(), () -> {
             isWriting = false;
             stored = Optional.of(batch);
             trouble = Optional.empty();

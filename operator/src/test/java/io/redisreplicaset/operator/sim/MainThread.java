@@ -54,10 +54,10 @@ final class MainThread {
         work = kind;
         busySince = node.now();
         int command = ++commands;
-        node.tell("BUSY", kind, nanos / VirtualTime.MS, "ms");
+        node.addTrace("BUSY", kind, nanos / VirtualTime.MS, "ms");
         long limit = kind == Work.KILLABLE_SCRIPT ? sim.settings().busyMillis() * VirtualTime.MS : nanos;
-        node.turnAfter(REPORTED_AFTER_MILLIS * VirtualTime.MS, () -> sim.notifyWatchers(node, "busy"));
-        node.turnAfter(Math.min(nanos, limit), () -> {
+        node.runIterationAfter(REPORTED_AFTER_MILLIS * VirtualTime.MS, () -> sim.notifyWatchers(node, "busy"));
+        node.runIterationAfter(Math.min(nanos, limit), () -> {
             if (command == commands) {
                 finish();
             }
@@ -68,7 +68,7 @@ final class MainThread {
     void finish() {
         if (isOccupied()) {
             work = Work.NONE;
-            node.tell("idle");
+            node.addTrace("idle");
             sim.notifyWatchers(node, "busy");
             while (!waiting.isEmpty()) {
                 waiting.removeFirst().run();
@@ -93,7 +93,7 @@ final class MainThread {
 
     /// Runs `task` in an event-loop iteration, after any long command has finished.
     void run(Runnable task) {
-        node.turn(() -> {
+        node.runIteration(() -> {
             if (isOccupied()) {
                 waiting.addLast(task);
             } else {
@@ -115,7 +115,7 @@ final class MainThread {
 
     void stall() {
         isStalled = true;
-        node.tell("STALL");
+        node.addTrace("STALL");
     }
 
     void resume() {

@@ -33,7 +33,7 @@ interface Mutation {
     }
 
     /// The status that a data node reports.
-    default NodeStatus told(NodeStatus status, SetIntent intent) {
+    default NodeStatus reportedStatus(NodeStatus status, SetIntent intent) {
         return status;
     }
 

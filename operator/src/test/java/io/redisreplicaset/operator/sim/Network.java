@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 final class Network {
     /// @param lossPercent the share of datagrams that are lost
     /// @param doublePercent the share of datagrams that are duplicated
-    record Weather(long leastNanos, long mostNanos, int lossPercent, int doublePercent) {
-        static final Weather CALM = new Weather(VirtualTime.MS, VirtualTime.MS, 0, 0);
+    record Conditions(long minNanos, long maxNanos, int lossPercent, int doublePercent) {
+        static final Conditions CALM = new Conditions(VirtualTime.MS, VirtualTime.MS, 0, 0);
     }
 
     private record Cut(String from, String to) {}
@@ -27,15 +27,15 @@ final class Network {
     /// The hosts that are down, each with the tasks to run when it recovers.
     private final Map<String, List<Runnable>> down = new HashMap<>();
     private final List<Lane> waiting = new ArrayList<>();
-    private Weather weather = Weather.CALM;
+    private Conditions conditions = Conditions.CALM;
 
     Network(VirtualTime time, SplittableRandom random) {
         this.time = time;
         this.random = random;
     }
 
-    void weather(Weather newWeather) {
-        weather = newWeather;
+    void conditions(Conditions newConditions) {
+        conditions = newConditions;
     }
 
     VirtualTime time() {
@@ -104,17 +104,17 @@ final class Network {
     }
 
     long latency() {
-        long spread = weather.mostNanos() - weather.leastNanos();
-        return weather.leastNanos() + (spread <= 0 ? 0 : random.nextLong(spread));
+        long spread = conditions.maxNanos() - conditions.minNanos();
+        return conditions.minNanos() + (spread <= 0 ? 0 : random.nextLong(spread));
     }
 
     /// Sends a datagram, which arrives once, twice or not at all.
     void datagram(String from, String to, Runnable arrival) {
-        if (isCut(from, to) || happens(weather.lossPercent())) {
+        if (isCut(from, to) || happens(conditions.lossPercent())) {
             return;
         }
         time.after(latency(), arrival);
-        if (happens(weather.doublePercent())) {
+        if (happens(conditions.doublePercent())) {
             time.after(latency() + random.nextLong(2 * VirtualTime.SECOND), arrival);
         }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// One status request from a coordinator to a data node, optionally preceded by a command. It ends with the reply or a
 /// timeout, and later replies are ignored.
 final class NodeCall {
-    private static final long PATIENCE = 300 * VirtualTime.MS;
+    private static final long TIMEOUT = 300 * VirtualTime.MS;
 
     private record Reply(NodeStatus status, Optional<String> error) {}
 
@@ -38,18 +38,18 @@ final class NodeCall {
 
     void begin() {
         sim.network().datagram(caller.name(), host, this::arrive);
-        sim.time().after(PATIENCE, () -> end(() -> unknown("no answer")));
+        sim.time().after(TIMEOUT, () -> end(() -> unknown("no answer")));
     }
 
     /// Handles the request's arrival at the data node.
     private void arrive() {
-        sim.cluster().processAt(host).ifPresentOrElse(process -> process.turn(() -> serve(process)), this::refuse);
+        sim.cluster().processAt(host).ifPresentOrElse(process -> process.runIteration(() -> serve(process)), this::refuse);
     }
 
     private void serve(NodeProcess process) {
         Optional<String> error = run(process);
-        if (error.isEmpty() && command.filter(NodeCommand::mustBeRemembered).isPresent()) {
-            process.disk().whenRemembered(refusal -> answer(process, refusal.or(() -> outdated(process))));
+        if (error.isEmpty() && command.filter(NodeCommand::mustBeDurable).isPresent()) {
+            process.disk().whenDurable(refusal -> answer(process, refusal.or(() -> outdated(process))));
         } else {
             answer(process, error);
         }
@@ -58,7 +58,7 @@ final class NodeCall {
     private Optional<String> run(NodeProcess process) {
         Optional<String> error = command.flatMap(asked -> process.mainThread()
                 .refusalOf(asked.word())
-                .or(() -> process.settle(asked.run().apply(process))));
+                .or(() -> process.applyOutcome(asked.run().apply(process))));
         if (error.isEmpty()
                 && command.filter(asked -> asked.word().equals("FENCE")).isPresent()) {
             process.mainThread().killScript();
@@ -82,7 +82,7 @@ final class NodeCall {
     }
 
     private void end(Runnable learning) {
-        caller.turn(incarnation, () -> {
+        caller.runAs(incarnation, () -> {
             if (!isOver) {
                 isOver = true;
                 afterwards.run();

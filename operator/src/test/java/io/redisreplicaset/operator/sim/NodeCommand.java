@@ -22,7 +22,7 @@ record NodeCommand(
     }
 
     /// Whether the reply must wait until the command's result is on disk.
-    boolean mustBeRemembered() {
+    boolean mustBeDurable() {
         return word.equals("FENCE") || word.equals("FOLLOW");
     }
 

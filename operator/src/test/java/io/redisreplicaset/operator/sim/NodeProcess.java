@@ -67,14 +67,14 @@ final class NodeProcess {
                 saved.flatMap(found -> found.end().marker()),
                 saved.map(NodeData.Saved::id),
                 saved.map(found -> found.end().endOffset()).orElse(0L),
-                disk.logVouches() || (saved.isPresent() && sim.settings().memory() == SimSettings.Memory.LOG));
+                disk.logVouches() || (saved.isPresent() && sim.settings().memory() == SimSettings.Persistence.LOG));
         String freshId = sim.mutation().idOfNewDisk(pod.idOfTheDiskBefore()).orElseGet(() -> sim.freshId('a'));
         NodeMembership.Boot boot = NodeMembership.boot(config(sim, pod), disk.meta(), freshId, loaded);
         NodeData data = NodeData.loaded(
                 saved, new ReplicationId(sim.freshId('f')), sim.settings().backlogBytes());
         NodeProcess process = new NodeProcess(sim, pod, boot.membership(), data);
         pod.runs(process);
-        process.turn(() -> process.carryOut(boot.effects()));
+        process.runIteration(() -> process.carryOut(boot.effects()));
         process.downstream.everySecond();
         return process;
     }
@@ -152,19 +152,19 @@ final class NodeProcess {
         return membership.role() == Role.MASTER;
     }
 
-    void tell(String what, Object... details) {
+    void addTrace(String what, Object... details) {
         sim.trace().add(name(), what, details);
     }
 
     // ------------------------------------------------------------------ event loop
 
     /// Runs `work` as one event-loop iteration, followed by the end-of-iteration tasks.
-    void turn(Runnable work) {
+    void runIteration(Runnable work) {
         if (!isAlive) {
             return;
         }
         if (pod.isFrozen()) {
-            pod.keepsForLater(() -> turn(work));
+            pod.defer(() -> runIteration(work));
             return;
         }
         try {
@@ -173,11 +173,11 @@ final class NodeProcess {
         } catch (Killed _) {
             return;
         }
-        sim.rules().afterTurn(this);
+        sim.rules().afterIteration(this);
     }
 
-    void turnAfter(long nanos, Runnable work) {
-        sim.time().after(nanos, () -> turn(work));
+    void runIterationAfter(long nanos, Runnable work) {
+        sim.time().after(nanos, () -> runIteration(work));
     }
 
     private void endOfIteration() {
@@ -204,7 +204,7 @@ final class NodeProcess {
         long at = Math.max(sim.time().now(), next - clockOffsetNanos);
         if (at < wakesAt || wakesAt <= sim.time().now()) {
             wakesAt = at;
-            sim.time().at(at, () -> turn(() -> {}));
+            sim.time().at(at, () -> runIteration(() -> {}));
         }
     }
 
@@ -251,16 +251,16 @@ final class NodeProcess {
 
     private void log(ClientStatusMessage news) {
         switch (news) {
-            case CLIENTS_WAIT -> tell("fenced", "clients wait");
-            case WRITES_WAIT -> tell("paused", "writes wait");
-            case CLIENTS_GO_ON -> tell("unpaused", "clients go on");
+            case CLIENTS_WAIT -> addTrace("fenced", "clients wait");
+            case WRITES_WAIT -> addTrace("paused", "writes wait");
+            case CLIENTS_RESUMED -> addTrace("unpaused", "clients go on");
         }
     }
 
     private void appendMarker(HistoryMarker marker) {
         Entry before = data.end();
         data.append(new Entry.Content.Marker(marker), MARKER_BYTES);
-        tell(
+        addTrace(
                 "master",
                 "of epoch",
                 marker.epoch(),
@@ -277,7 +277,7 @@ final class NodeProcess {
     /// Executes the effects of an accepted command.
     ///
     /// @return the error, if the command was refused
-    Optional<String> settle(Outcome outcome) {
+    Optional<String> applyOutcome(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Accepted(List<Effect> effects) -> {
                 carryOut(effects);
@@ -302,7 +302,7 @@ final class NodeProcess {
 
     HeartbeatAnswer heartbeatAnswer() {
         HeartbeatAnswer answer = membership.heartbeatAnswer();
-        sim.rules().told(this, answer.promisedEpoch());
+        sim.rules().promiseReported(this, answer.promisedEpoch());
         return answer;
     }
 
@@ -314,7 +314,7 @@ final class NodeProcess {
             return;
         }
         isAlive = false;
-        if (sim.settings().memory() == SimSettings.Memory.LOG) {
+        if (sim.settings().memory() == SimSettings.Persistence.LOG) {
             pod.disk().save(data.save());
         }
         upstream.processEnded(closesConnections);
@@ -327,13 +327,13 @@ final class NodeProcess {
     /// Handles SIGTERM. A master first waits a limited time for a switchover. The node then saves, records a clean
     /// shutdown and exits.
     void terminate() {
-        turn(mainThread::killScript);
+        runIteration(mainThread::killScript);
         mainThread.run(() -> {
             if (isLeaving) {
                 return;
             }
             isLeaving = true;
-            tell("term");
+            addTrace("term");
             if (isMaster() && !membership.peerAddresses().isEmpty()) {
                 carryOut(membership.requestShutdown());
             }
@@ -344,20 +344,20 @@ final class NodeProcess {
     private void leaveWhenRelieved(long deadline) {
         boolean mustWait = isMaster() && !membership.peerAddresses().isEmpty() && now() < deadline;
         if (mustWait) {
-            turnAfter(100 * VirtualTime.MS, () -> leaveWhenRelieved(deadline));
+            runIterationAfter(100 * VirtualTime.MS, () -> leaveWhenRelieved(deadline));
             return;
         }
         clients.holdWrites();
         isStopping = true;
         try {
             carryOut(membership.stop(data.history().id()));
-        } catch (DiskSide.Unsaved unsaved) {
-            tell("unsaved", "it can't vouch for what it holds");
+        } catch (DiskSide.SaveFailed unsaved) {
+            addTrace("unsaved", "it can't vouch for what it holds");
         } finally {
             isStopping = false;
         }
         hasStopped = true;
-        turnAfter(sim.exitNanos(), this::exit);
+        runIterationAfter(sim.exitNanos(), this::exit);
     }
 
     /// Whether the shutdown save is over and the process is about to exit.
@@ -366,7 +366,7 @@ final class NodeProcess {
     }
 
     private void exit() {
-        tell("exits", data.end());
+        addTrace("exits", data.end());
         die(true);
         throw new Killed();
     }

@@ -20,7 +20,7 @@ final class NodeStatusOf {
 
     static NodeStatus process(Sim sim, NodeProcess node) {
         MembershipStatus status = node.membership().status(node.now());
-        sim.rules().told(node, status.promisedEpoch());
+        sim.rules().promiseReported(node, status.promisedEpoch());
         HeardMaster heard = node.membership().heardMaster(node.now());
         NodeStatus told = new NodeStatus(
                 status.nodeId(),
@@ -52,7 +52,7 @@ final class NodeStatusOf {
                 node.mainThread().activity(),
                 Optional.of(sim.settings().durability()),
                 RuntimeChanges.NONE);
-        return sim.mutation().told(told, sim.intent());
+        return sim.mutation().reportedStatus(told, sim.intent());
     }
 
     private static NodeStatus.History history(MembershipStatus status, NodeProcess node) {

@@ -51,7 +51,7 @@ final class PeerSide {
             peer.beat();
         }
         long period = sim.settings().detectionMillis() * VirtualTime.MS / 8;
-        node.turnAfter(period, this::beat);
+        node.runIterationAfter(period, this::beat);
     }
 
     void processEnded(boolean closesConnections) {
@@ -75,7 +75,7 @@ final class PeerSide {
         return new Wire.End<>() {
             @Override
             public void received(OfHeartbeat message) {
-                node.turn(() -> answer(wire, message));
+                node.runIteration(() -> answer(wire, message));
             }
 
             @Override
@@ -88,7 +88,7 @@ final class PeerSide {
     private void answer(Wire<OfHeartbeat> wire, OfHeartbeat message) {
         switch (message) {
             case OfHeartbeat.Question(String _, long promisedEpoch) -> {
-                node.settle(node.membership().heartbeat(Sim.SET_ID, promisedEpoch, node.now()));
+                node.applyOutcome(node.membership().heartbeat(Sim.SET_ID, promisedEpoch, node.now()));
                 wire.sendAsServer(new OfHeartbeat.Answer(node.heartbeatAnswer()));
             }
             case OfHeartbeat.Answer _ -> throw new IllegalStateException("an answer that nobody asked for");
@@ -147,22 +147,22 @@ final class PeerSide {
                     sim.network(),
                     node.pod().host(),
                     host,
-                    Ear::new,
+                    ConnectionHandler::new,
                     asking -> sim.cluster()
                             .processAt(host)
                             .map(process -> process.peers().accept(asking)));
         }
 
         /// Handles the events of one connection, and ignores them once it has been replaced.
-        private final class Ear implements Wire.End<OfHeartbeat> {
+        private final class ConnectionHandler implements Wire.End<OfHeartbeat> {
             private final Wire<OfHeartbeat> mine;
 
-            Ear(Wire<OfHeartbeat> mine) {
+            ConnectionHandler(Wire<OfHeartbeat> mine) {
                 this.mine = mine;
             }
 
             private void whilePresent(Runnable work) {
-                node.turn(() -> {
+                node.runIteration(() -> {
                     if (mine.equals(wire)) {
                         work.run();
                     }

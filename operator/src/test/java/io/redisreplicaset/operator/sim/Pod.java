@@ -15,7 +15,7 @@ final class Pod {
     private final String revision;
     private final Disk disk;
     private final Optional<String> idOfTheDiskBefore;
-    private final List<Runnable> keptForLater = new ArrayList<>();
+    private final List<Runnable> deferredTasks = new ArrayList<>();
     private Optional<NodeProcess> process = Optional.empty();
     private Optional<NodeRole> label = Optional.empty();
     private boolean isDeleting;
@@ -77,7 +77,7 @@ final class Pod {
 
     void processEnded() {
         process = Optional.empty();
-        keptForLater.clear();
+        deferredTasks.clear();
         isFrozen = false;
     }
 
@@ -95,7 +95,7 @@ final class Pod {
         return isDeleting;
     }
 
-    void isToBeDeleted() {
+    void markDeleting() {
         isDeleting = true;
     }
 
@@ -115,7 +115,7 @@ final class Pod {
         return isGone;
     }
 
-    void isForgotten() {
+    void markRemoved() {
         isGone = true;
     }
 
@@ -129,15 +129,15 @@ final class Pod {
         isFrozen = process.isPresent();
     }
 
-    void keepsForLater(Runnable turn) {
-        keptForLater.add(turn);
+    void defer(Runnable task) {
+        deferredTasks.add(task);
     }
 
     /// Resumes the process and handles the input that arrived while it was frozen.
     void thaw() {
         isFrozen = false;
-        List<Runnable> turns = List.copyOf(keptForLater);
-        keptForLater.clear();
-        turns.forEach(Runnable::run);
+        List<Runnable> tasks = List.copyOf(deferredTasks);
+        deferredTasks.clear();
+        tasks.forEach(Runnable::run);
     }
 }

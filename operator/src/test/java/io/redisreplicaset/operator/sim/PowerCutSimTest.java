@@ -44,15 +44,15 @@ final class PowerCutSimTest {
     @ParameterizedTest
     @ValueSource(strings = {"n-0", "n-1"})
     void a_write_that_was_just_answered_outlasts_a_power_cut_and_either_of_its_two_disks(String lost) {
-        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM_FSYNC), Mutation.NONE).begun();
+        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM_FSYNC), Mutation.NONE).started();
         at.cut("n-0", "n-2");
-        Probe client = at.clientOf("n-0");
+        ScriptedClient client = at.clientOf("n-0");
         int write = client.write();
 
-        at.atOnce(() -> client.isDone(write), () -> cutPower(at.sim()));
+        at.immediatelyWhen(() -> client.isDone(write), () -> cutPower(at.sim()));
         at.healAll();
         at.loseDisk(lost);
-        at.settled();
+        at.awaitConvergence();
 
         assertThat(at.node("n-2").data().end().writes().get(write)).isTrue();
     }

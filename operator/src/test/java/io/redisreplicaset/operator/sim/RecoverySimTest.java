@@ -18,7 +18,7 @@ final class RecoverySimTest {
     private static final SimSettings ASYNC = SimSettings.of(3, Durability.ASYNC);
 
     private static Schedule begun(SimSettings settings) {
-        return new Schedule(settings, Mutation.NONE).begun();
+        return new Schedule(settings, Mutation.NONE).started();
     }
 
     private static String master(Schedule at) {
@@ -36,7 +36,7 @@ final class RecoverySimTest {
         Schedule at = begun(SimSettings.of(1, Durability.ASYNC));
 
         at.kill("n-0");
-        at.settled();
+        at.awaitConvergence();
 
         assertThat(at.isMasterOf("n-0", 2)).isTrue();
     }
@@ -53,11 +53,11 @@ final class RecoverySimTest {
                 .forEach(process -> fault.accept(process.pod().disk(), until));
 
         at.kill("n-0");
-        at.pass(10_000);
+        at.advance(10_000);
 
         assertThat(at.sim().rules().promotions()).isEqualTo(promotionsMeanwhile);
         assertThat(replicas).allMatch(NodeProcess::isAlive);
-        at.settled();
+        at.awaitConvergence();
         assertThat(at.sim().rules().promotions()).isGreaterThan(1);
         assertThat(replicas).allMatch(NodeProcess::isAlive);
     }
@@ -83,7 +83,7 @@ final class RecoverySimTest {
     }
 
     private static void wantsMaster(Schedule at, String node) {
-        at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of(node)));
+        at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of(node)));
     }
 
     private static boolean takesWrites(Schedule at, String node) {
@@ -95,10 +95,10 @@ final class RecoverySimTest {
         Schedule at = begun(ASYNC);
         at.pod("n-2").freeze();
         isReadOnly(at, "n-0", 300);
-        at.pass(10_000);
+        at.advance(10_000);
 
         wantsMaster(at, "n-1");
-        at.pass(20_000);
+        at.advance(20_000);
 
         assertThat(at.isMasterOf("n-0", 1)).isTrue();
         assertThat(takesWrites(at, "n-0")).isTrue();
@@ -110,13 +110,13 @@ final class RecoverySimTest {
     void a_master_whose_disk_fails_while_it_is_fenced_goes_on_where_nobody_can_take_over() {
         Schedule at = begun(ASYNC);
         at.pod("n-2").freeze();
-        at.pass(5_000);
+        at.advance(5_000);
 
-        at.atOnce(
+        at.immediatelyWhen(
                 () -> at.node("n-0").membership().status(at.node("n-0").now()).paused(),
                 () -> isReadOnly(at, "n-0", 60),
                 () -> wantsMaster(at, "n-1"));
-        at.pass(15_000);
+        at.advance(15_000);
 
         assertThat(at.isMasterOf("n-0", 1)).isTrue();
         assertThat(takesWrites(at, "n-0")).isTrue();
@@ -128,22 +128,22 @@ final class RecoverySimTest {
     void a_single_node_whose_disk_takes_no_promise_serves_on_until_another_can_get_a_vote() {
         Schedule at = begun(SimSettings.of(1, Durability.ASYNC));
         isReadOnly(at, "n-0", 40);
-        at.pass(10_000);
+        at.advance(10_000);
 
-        at.sim().wants(intent -> IntentChange.replicas(intent, 2));
-        at.pass(20_000);
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 2));
+        at.advance(20_000);
 
         assertThat(at.isMasterOf("n-0", 1)).isTrue();
         assertThat(takesWrites(at, "n-0")).isTrue();
-        at.settled();
+        at.awaitConvergence();
     }
 
     @Test
-    void replicas_that_cannot_hear_the_master_elect_one_of_themselves_although_the_coordinator_hears_all() {
+    void a_master_partitioned_only_from_its_replicas_is_replaced() {
         Schedule at = begun(QUORUM);
 
         at.cut("n-0", "n-1", "n-2");
-        at.pass(10_000);
+        at.advance(10_000);
 
         assertThat(master(at)).isEqualTo("n-1");
         assertThat(at.sim().rules().promotions()).isEqualTo(2);
@@ -154,25 +154,25 @@ final class RecoverySimTest {
         Schedule at = begun(QUORUM.withWriteQuorum(1));
 
         at.cut("n-0", "n-1", "n-2");
-        at.pass(20_000);
+        at.advance(20_000);
 
         assertThat(master(at)).isEqualTo("n-0");
         assertThat(at.sim().rules().promotions()).isLessThanOrEqualTo(6);
         at.healAll();
-        at.settled();
+        at.awaitConvergence();
     }
 
     @Test
     void a_master_that_is_scaled_away_and_lost_at_once_is_succeeded() {
         Schedule at = begun(ASYNC);
-        at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
+        at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
         at.until(() -> master(at).equals("n-2"));
-        at.settled();
+        at.awaitConvergence();
 
-        at.sim().wants(intent -> IntentChange.replicas(IntentChange.switchover(intent, Optional.empty()), 2));
+        at.sim().changeIntent(intent -> IntentChange.replicas(IntentChange.switchover(intent, Optional.empty()), 2));
         at.loseDisk("n-2");
 
-        at.settled();
+        at.awaitConvergence();
         assertThat(master(at)).isNotEqualTo("n-2");
     }
 
@@ -180,9 +180,9 @@ final class RecoverySimTest {
     void disks_that_are_lost_before_the_first_voters_have_committed_anything_are_replaced() {
         Schedule at = new Schedule(SimSettings.of(2, Durability.ASYNC), Mutation.NONE);
         at.sim().begin(0);
-        at.atOnce(() -> at.isAt(FailoverStage.PROMOTING), () -> at.loseDisk("n-1"));
+        at.immediatelyWhen(() -> at.isAt(FailoverStage.PROMOTING), () -> at.loseDisk("n-1"));
 
-        at.settled();
+        at.awaitConvergence();
 
         assertThat(at.sim().store().record().config().size()).isEqualTo(2);
     }
@@ -194,7 +194,7 @@ final class RecoverySimTest {
         at.loseDisk("n-1");
         at.loseDisk("n-2");
 
-        at.settled();
+        at.awaitConvergence();
         assertThat(at.sim().store().record().config().writeQuorum()).isEqualTo(3);
     }
 
@@ -202,20 +202,20 @@ final class RecoverySimTest {
     void an_update_that_meets_nodes_without_votes_gives_them_theirs_and_goes_on() {
         Schedule at = begun(QUORUM);
 
-        at.sim().wants(intent -> IntentChange.replicas(intent, 5));
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 5));
         at.until(() -> at.sim().cluster().process("n-4").isPresent());
-        at.sim().wants(intent -> IntentChange.revision(intent, "r2"));
+        at.sim().changeIntent(intent -> IntentChange.revision(intent, "r2"));
 
-        at.settled();
+        at.awaitConvergence();
     }
 
     @Test
     void an_update_comes_to_its_end_although_the_user_wants_a_certain_master() {
         Schedule at = begun(QUORUM.with(TopologyType.CHAIN));
 
-        at.sim().wants(intent -> IntentChange.revision(IntentChange.switchover(intent, Optional.of("n-0")), "r2"));
+        at.sim().changeIntent(intent -> IntentChange.revision(IntentChange.switchover(intent, Optional.of("n-0")), "r2"));
 
-        at.settled();
+        at.awaitConvergence();
         assertThat(master(at)).isEqualTo("n-0");
         assertThat(at.sim().rules().promotions()).isLessThanOrEqualTo(3);
     }
@@ -224,24 +224,24 @@ final class RecoverySimTest {
     void an_update_that_is_taken_back_at_once_is_over() {
         Schedule at = begun(QUORUM);
 
-        at.sim().wants(intent -> IntentChange.revision(intent, "r2"));
+        at.sim().changeIntent(intent -> IntentChange.revision(intent, "r2"));
         at.until(() -> at.sim().store().record().updatingTo().isPresent());
-        at.sim().wants(intent -> IntentChange.revision(intent, "r1"));
+        at.sim().changeIntent(intent -> IntentChange.revision(intent, "r1"));
 
-        at.settled();
+        at.awaitConvergence();
     }
 
     @Test
     void an_attempt_that_came_to_nothing_does_not_cost_the_master_that_still_serves_its_post() {
         Schedule at = begun(QUORUM);
         at.cut("n-0", "alpha", "n-1", "n-2");
-        at.atOnce(() -> at.isAt(FailoverStage.PROMOTING), () -> {
+        at.immediatelyWhen(() -> at.isAt(FailoverStage.PROMOTING), () -> {
             at.coordinator("alpha").crash();
             at.healAll();
         });
 
         at.coordinator("alpha").begin();
-        at.settled();
+        at.awaitConvergence();
 
         assertThat(at.sim().events()).doesNotContainKey(Reason.DATA_LOSS_RISK);
     }

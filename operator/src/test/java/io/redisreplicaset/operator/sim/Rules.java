@@ -215,13 +215,13 @@ final class Rules {
                 Rule.NOTHING_GOES_BACK,
                 node.name() + " had promised " + before + " and writes " + meta.promisedEpoch());
         if (meta.promisedEpoch() > before) {
-            node.tell("promised", "epoch", meta.promisedEpoch(), "to", meta.promisedTo());
+            node.addTrace("promised", "epoch", meta.promisedEpoch(), "to", meta.promisedTo());
         }
         promisedBy.put(meta.nodeId(), meta.promisedEpoch());
         depositions.promised(meta.nodeId(), meta.promisedEpoch());
     }
 
-    void told(NodeProcess node, long promisedEpoch) {
+    void promiseReported(NodeProcess node, long promisedEpoch) {
         require(
                 promisedEpoch <= node.pod().disk().promisedEpoch(),
                 Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
@@ -229,7 +229,7 @@ final class Rules {
                         + node.pod().disk().promisedEpoch());
     }
 
-    void afterTurn(NodeProcess node) {
+    void afterIteration(NodeProcess node) {
         Role role = node.membership().role();
         if (role == Role.MASTER) {
             isOnlyOpenOne(node);

@@ -12,29 +12,29 @@ final class ScenarioTest {
 
     @Test
     void first_start() {
-        Story story = Story.of(QUORUM, "A set of three begins");
+        GoldenTrace story = GoldenTrace.of(QUORUM, "A set of three begins");
         Schedule at = story.schedule();
 
-        story.then("The resource is created.", at::begun).mustBe("first-start");
+        story.then("The resource is created.", at::started).mustBe("first-start");
     }
 
     @Test
     void kill_of_the_master() {
-        Story story = Story.ofRunning(QUORUM, "The master's process is killed and comes back with nothing");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The master's process is killed and comes back with nothing");
         Schedule at = story.schedule();
 
         story.then("n-0 is killed; its machine starts it again.", () -> {
                     at.kill("n-0");
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("kill-of-the-master");
     }
 
     @Test
     void frozen_master() {
-        Story story = Story.ofRunning(QUORUM, "The master stands still, and does not know it when it goes on");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The master stands still, and does not know it when it goes on");
         Schedule at = story.schedule();
-        Probe client = at.clientOf("n-0");
+        ScriptedClient client = at.clientOf("n-0");
 
         story.then("n-0 is stopped. Nothing is closed, so only silence speaks.", () -> {
                     at.pod("n-0").freeze();
@@ -43,95 +43,95 @@ final class ScenarioTest {
                 })
                 .then("n-0 goes on. A write has been waiting in its socket.", () -> {
                     at.pod("n-0").thaw();
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("frozen-master");
     }
 
     @Test
     void planned_switchover() {
-        Story story = Story.ofRunning(QUORUM, "The user wants n-2 to be master");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The user wants n-2 to be master");
         Schedule at = story.schedule();
 
         story.then("Annotation switchover-to: n-2.", () -> {
-                    at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
+                    at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
                     at.until(() -> at.isMasterOf("n-2", 2));
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("planned-switchover");
     }
 
     @Test
     void planned_switchover_behind_a_service() {
-        Story story = Story.ofRunning(
-                QUORUM.leadingClients(), "The user wants n-2 to be master, and clients come by a Service");
+        GoldenTrace story = GoldenTrace.ofRunning(
+                QUORUM.routingClients(), "The user wants n-2 to be master, and clients come by a Service");
         Schedule at = story.schedule();
 
         story.then("Annotation switchover-to: n-2.", () -> {
-                    at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
+                    at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
                     at.until(() -> at.isMasterOf("n-2", 2));
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("planned-switchover-service");
     }
 
     @Test
     void chain_repair() {
-        Story story = Story.ofRunning(
+        GoldenTrace story = GoldenTrace.ofRunning(
                 SimSettings.of(4, Durability.QUORUM).with(TopologyType.CHAIN), "The second of a chain of four fails");
         Schedule at = story.schedule();
-        at.pass(2_000);
+        at.advance(2_000);
 
         story.then("The chain is 0, 1, 2, 3. n-1 is stopped.", () -> {
                     at.pod("n-1").freeze();
-                    at.pass(6_000);
+                    at.advance(6_000);
                 })
                 .then("n-1 goes on.", () -> {
                     at.pod("n-1").thaw();
-                    at.pass(4_000);
-                    at.settled();
+                    at.advance(4_000);
+                    at.awaitConvergence();
                 })
                 .mustBe("chain-repair");
     }
 
     @Test
     void scale_up_and_down() {
-        Story story = Story.ofRunning(QUORUM, "Three become five, and three again");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "Three become five, and three again");
         Schedule at = story.schedule();
 
         story.then("replicas: 5", () -> {
-                    at.sim().wants(intent -> IntentChange.replicas(intent, 5));
-                    at.settled();
+                    at.sim().changeIntent(intent -> IntentChange.replicas(intent, 5));
+                    at.awaitConvergence();
                 })
                 .then("replicas: 3", () -> {
-                    at.sim().wants(intent -> IntentChange.replicas(intent, 3));
-                    at.settled();
+                    at.sim().changeIntent(intent -> IntentChange.replicas(intent, 3));
+                    at.awaitConvergence();
                 })
                 .mustBe("scale-up-and-down");
     }
 
     @Test
     void coordinator_crash_in_the_middle_of_an_attempt() {
-        Story story = Story.ofRunning(QUORUM, "The coordinator ends between the target and the promotion");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The coordinator ends between the target and the promotion");
         Schedule at = story.schedule();
 
         story.then("n-0 is killed; alpha ends right after it has written down who is next.", () -> {
                     at.kill("n-0");
-                    at.atOnce(
+                    at.immediatelyWhen(
                             () -> at.isAt(FailoverStage.PROMOTING),
                             () -> at.coordinator("alpha").crash());
-                    at.pass(1_000);
+                    at.advance(1_000);
                 })
                 .then("alpha begins again and knows nothing.", () -> {
                     at.coordinator("alpha").begin();
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("coordinator-crash");
     }
 
     @Test
     void blocked_failover() {
-        Story story = Story.ofRunning(QUORUM, "More is lost than a quorum of two of three can bear");
+        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "More is lost than a quorum of two of three can bear");
         Schedule at = story.schedule();
         at.writeWithout("n-0", "n-2");
 
@@ -139,13 +139,13 @@ final class ScenarioTest {
                     at.loseDisk("n-0");
                     at.loseDisk("n-1");
                     at.healAll();
-                    at.pass(8_000);
+                    at.advance(8_000);
                 })
                 .then("Nothing was fenced, nothing was chosen. The user gives up what is lost.", () -> {
                     long epoch = at.sim().store().record().epoch();
-                    at.sim().wants(intent -> IntentChange.allowDataLoss(intent, epoch));
+                    at.sim().changeIntent(intent -> IntentChange.allowDataLoss(intent, epoch));
                     at.sim().rules().ignore(Rules.Rule.NO_OK_IS_LOST);
-                    at.settled();
+                    at.awaitConvergence();
                 })
                 .mustBe("blocked-failover");
     }

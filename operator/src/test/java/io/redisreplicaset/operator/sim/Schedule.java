@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 ///
 /// No step may depend on the set behaving correctly: the same schedule must run with and without an injected bug.
 final class Schedule {
-    private static final long PATIENCE = 60 * VirtualTime.SECOND;
+    private static final long TIMEOUT = 60 * VirtualTime.SECOND;
 
     private final Sim sim;
 
@@ -24,35 +24,35 @@ final class Schedule {
     }
 
     /// Starts the set and runs until it has converged. All coordinators but the first are frozen from the start.
-    Schedule begun() {
+    Schedule started() {
         sim.begin(0);
         sim.coordinators().stream().skip(1).forEach(Coordinator::freeze);
-        settled();
+        awaitConvergence();
         return this;
     }
 
     /// @throws IllegalStateException if the set does not converge in time
-    void settled() {
-        Wholeness whole = new Wholeness(sim);
-        until(whole::is);
+    void awaitConvergence() {
+        Convergence whole = new Convergence(sim);
+        until(whole::isReached);
     }
 
-    void until(BooleanSupplier isSo) {
-        if (!sim.runUntil(isSo, PATIENCE)) {
-            throw new IllegalStateException("the schedule does not come about; " + new Wholeness(sim).missing() + "\n"
+    void until(BooleanSupplier condition) {
+        if (!sim.runUntil(condition, TIMEOUT)) {
+            throw new IllegalStateException("the schedule does not come about; " + new Convergence(sim).missing() + "\n"
                     + sim.trace().tail());
         }
     }
 
     /// Like [#until], but runs `then` directly after the event that makes the condition true, before time advances.
-    void atOnce(BooleanSupplier isSo, Runnable then) {
-        atOnce(isSo, then, () -> {});
+    void immediatelyWhen(BooleanSupplier condition, Runnable then) {
+        immediatelyWhen(condition, then, () -> {});
     }
 
     /// @param cause makes the condition true; runs after the trigger is registered
-    void atOnce(BooleanSupplier isSo, Runnable then, Runnable cause) {
+    void immediatelyWhen(BooleanSupplier condition, Runnable then, Runnable cause) {
         boolean[] hasHappened = {false};
-        sim.when(isSo, () -> {
+        sim.when(condition, () -> {
             then.run();
             hasHappened[0] = true;
         });
@@ -60,7 +60,7 @@ final class Schedule {
         until(() -> hasHappened[0]);
     }
 
-    void pass(long millis) {
+    void advance(long millis) {
         sim.runFor(millis * VirtualTime.MS);
     }
 
@@ -81,9 +81,9 @@ final class Schedule {
                 .orElseThrow();
     }
 
-    Probe clientOf(String node) {
-        Probe probe = new Probe(sim, pod(node));
-        pass(5);
+    ScriptedClient clientOf(String node) {
+        ScriptedClient probe = new ScriptedClient(sim, pod(node));
+        advance(5);
         return probe;
     }
 
@@ -141,7 +141,7 @@ final class Schedule {
     /// Partitions `node` from the nodes in `without`, sends it a write and waits for the acknowledgement.
     void writeWithout(String node, String... without) {
         cut(node, without);
-        Probe probe = clientOf(node);
+        ScriptedClient probe = clientOf(node);
         int write = probe.write();
         until(() -> probe.isDone(write));
     }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.api.Durability;
-import io.redisreplicaset.operator.sim.SimSettings.Memory;
+import io.redisreplicaset.operator.sim.SimSettings.Persistence;
 
 /// For each injected protocol bug, one schedule in which that bug loses an acknowledged write.
 ///
@@ -21,36 +21,36 @@ final class Schedules {
     private Schedules() {}
 
     /// Runs the schedule that exposes the given bug.
-    static Schedule run(Wrong wrong, Mutation mutation, Rules.Rule... ignored) {
+    static Schedule run(ProtocolBug wrong, Mutation mutation, Rules.Rule... ignored) {
         Schedule schedule = new Schedule(settings(wrong), mutation);
         for (Rules.Rule rule : ignored) {
             schedule.sim().rules().ignore(rule);
         }
-        schedule.begun();
+        schedule.started();
         switch (wrong) {
             case PROMISE_NOT_PERSISTED -> aPromiserRestartsBetweenPromiseAndPromotion(schedule);
             case ACK_AFTER_PROMISE -> theOldMastersLastWriteReachesAPromiser(schedule);
-            case CONTACT_EPOCH -> aLaggardIsToldToFollowANewMasterThatDies(schedule);
+            case CONTACT_EPOCH -> aLaggardIsAssignedToANewMasterThatDies(schedule);
             case NOT_INTACT_VOTES_COUNT -> oneHolderForgetsAndTheOtherIsCutOff(schedule);
             case STOPPED_REPLICA_TELLS_ITS_EPOCH -> aLaggardStopsWhileAnotherIsAsked(schedule);
             case WRITE_QUORUM_OFF_BY_ONE -> theMasterIsCutOffWithItsLastWrites(schedule);
             case ELECTION_QUORUM_OFF_BY_ONE -> onlyTheLaggardAnswers(schedule);
             case NEW_DISK_VOTES_FOR_THE_OLD -> oneHolderLosesItsDiskAndTheOtherIsCutOff(schedule);
-            case NO_JOINT_QUORUM -> theNewVoterIsTheOnlyOneThatHeard(schedule);
-            case CHANGE_DONE_BEFORE_ITS_MARKER_IS_COMMITTED -> theRemovedVoterIsTheOnlyOneThatHeard(schedule);
+            case NO_JOINT_QUORUM -> onlyTheNewVoterReceivedTheWrite(schedule);
+            case CHANGE_DONE_BEFORE_ITS_MARKER_IS_COMMITTED -> onlyTheRemovedVoterReceivedTheWrite(schedule);
             case TARGET_WITHOUT_COMPARE_AND_SWAP -> aStoppedCoordinatorGoesOnAfterAChangeOfVoters(schedule);
-            case DATA_THROWN_AWAY_BEFORE_THE_SYNC_IS_COMPLETE -> theMasterDiesWhileAllCopyFromIt(schedule);
+            case DATA_THROWN_AWAY_BEFORE_THE_SYNC_IS_COMPLETE -> theMasterDiesDuringFullSyncs(schedule);
         }
-        schedule.pass(LONG_ENOUGH);
+        schedule.advance(LONG_ENOUGH);
         schedule.healAll();
         schedule.coordinators().forEach(Coordinator::thaw);
-        schedule.pass(LONG_ENOUGH);
+        schedule.advance(LONG_ENOUGH);
         return schedule;
     }
 
-    private static SimSettings settings(Wrong wrong) {
+    private static SimSettings settings(ProtocolBug wrong) {
         return switch (wrong) {
-            case PROMISE_NOT_PERSISTED -> THREE.with(Memory.LOG);
+            case PROMISE_NOT_PERSISTED -> THREE.with(Persistence.LOG);
             case NO_JOINT_QUORUM -> SimSettings.of(4, Durability.QUORUM).withWriteQuorum(2);
             // W is 2 for any number of voters, so a write can commit without the nodes that have promised.
             case TARGET_WITHOUT_COMPARE_AND_SWAP -> THREE.withWriteQuorum(2).withCoordinators(2);
@@ -71,34 +71,34 @@ final class Schedules {
     /// only by the old master. If n-2 has lost its promise, those two commit a write that n-1 never receives.
     private static void aPromiserRestartsBetweenPromiseAndPromotion(Schedule at) {
         at.cut(ZERO, ALPHA, ONE, TWO);
-        at.atOnce(
+        at.immediatelyWhen(
                 () -> at.hasPromised(ONE, 2) && at.hasPromised(TWO, 2),
                 () -> at.coordinator(ALPHA).freeze());
         at.kill(TWO);
         at.heal(ZERO, TWO);
-        at.pass(1_500);
+        at.advance(1_500);
         at.clientOf(ZERO).write();
-        at.pass(500);
+        at.advance(500);
         at.coordinator(ALPHA).thaw();
     }
 
     /// A write is in flight when the master is partitioned. It reaches n-2 after n-2 has promised epoch 2, reported
     /// its offset and not been elected.
     private static void theOldMastersLastWriteReachesAPromiser(Schedule at) {
-        Probe client = at.clientOf(ZERO);
+        ScriptedClient client = at.clientOf(ZERO);
         int write = client.write();
-        at.atOnce(() -> at.node(ZERO).data().end().lastWrite() == write, () -> at.cut(ZERO, ALPHA, ONE, TWO));
-        at.atOnce(
+        at.immediatelyWhen(() -> at.node(ZERO).data().end().lastWrite() == write, () -> at.cut(ZERO, ALPHA, ONE, TWO));
+        at.immediatelyWhen(
                 () -> at.hasPromised(ONE, 2) && at.hasPromised(TWO, 2),
                 () -> at.coordinator(ALPHA).freeze());
         at.heal(ZERO, TWO);
-        at.pass(500);
+        at.advance(500);
         at.coordinator(ALPHA).thaw();
     }
 
     /// n-2 missed a write of epoch 1. It is ordered to follow n-1, the master of epoch 2, but cannot reach it, and
     /// n-1 dies. n-0 holds the write and is unaware of epoch 2.
-    private static void aLaggardIsToldToFollowANewMasterThatDies(Schedule at) {
+    private static void aLaggardIsAssignedToANewMasterThatDies(Schedule at) {
         at.writeWithout(ZERO, TWO);
         at.cut(ONE, TWO);
         at.cut(ZERO, ALPHA, ONE);
@@ -131,7 +131,7 @@ final class Schedules {
     private static void theMasterIsCutOffWithItsLastWrites(Schedule at) {
         at.cut(ZERO, ONE, TWO);
         at.clientOf(ZERO).write();
-        at.pass(500);
+        at.advance(500);
         at.cut(ZERO, ALPHA);
     }
 
@@ -153,13 +153,13 @@ final class Schedules {
 
     /// With four voters and W = 2, an election needs three. A fifth voter is added, and only it and the master
     /// commit the marker and a write. Both are partitioned before any other process learns of that.
-    private static void theNewVoterIsTheOnlyOneThatHeard(Schedule at) {
-        at.sim().wants(intent -> IntentChange.replicas(intent, 5));
-        at.atOnce(() -> at.isMasterOf(ZERO, 2), () -> {
+    private static void onlyTheNewVoterReceivedTheWrite(Schedule at) {
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 5));
+        at.immediatelyWhen(() -> at.isMasterOf(ZERO, 2), () -> {
             at.coordinator(ALPHA).crash();
             at.cut(ZERO, ONE, TWO, THIRD);
         });
-        Probe client = at.clientOf(ZERO);
+        ScriptedClient client = at.clientOf(ZERO);
         int write = client.write();
         at.until(() -> client.isDone(write));
         at.cut(ZERO, ALPHA, ONE, TWO, THIRD);
@@ -169,10 +169,10 @@ final class Schedules {
 
     /// n-0 and n-2 hold a write. A scale-down removes n-2, and n-0 dies before the remaining two commit the change.
     /// One of two voters is an election quorum, but n-1 alone must not suffice yet.
-    private static void theRemovedVoterIsTheOnlyOneThatHeard(Schedule at) {
+    private static void onlyTheRemovedVoterReceivedTheWrite(Schedule at) {
         at.writeWithout(ZERO, ONE);
-        at.sim().wants(intent -> IntentChange.replicas(intent, 2));
-        at.atOnce(() -> at.isMasterOf(ZERO, 2), () -> at.kill(ZERO));
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 2));
+        at.immediatelyWhen(() -> at.isMasterOf(ZERO, 2), () -> at.kill(ZERO));
         at.heal(ZERO, ONE);
     }
 
@@ -183,14 +183,14 @@ final class Schedules {
     private static void aStoppedCoordinatorGoesOnAfterAChangeOfVoters(Schedule at) {
         at.cut(ZERO, ALPHA, ONE, TWO);
         at.cut(BETA, ONE, TWO);
-        at.atOnce(() -> at.hasPromised(ONE, 2) && at.hasPromised(TWO, 2), () -> {
+        at.immediatelyWhen(() -> at.hasPromised(ONE, 2) && at.hasPromised(TWO, 2), () -> {
             at.coordinator(ALPHA).freeze();
             at.sim().network().cut(Sim.API, ALPHA);
         });
         at.coordinator(BETA).thaw();
-        at.sim().wants(intent -> IntentChange.replicas(intent, 5));
+        at.sim().changeIntent(intent -> IntentChange.replicas(intent, 5));
         at.until(() -> at.sim().store().record().config().size() == 5);
-        Probe client = at.clientOf(ZERO);
+        ScriptedClient client = at.clientOf(ZERO);
         int write = client.write();
         at.until(() -> client.isDone(write));
         for (String holder : new String[] {ZERO, THIRD, FOURTH}) {
@@ -202,25 +202,25 @@ final class Schedules {
             at.cut(holder, ALPHA, BETA);
         }
         // Wait until every cached node status is too old to correct the record.
-        at.pass(2_500);
+        at.advance(2_500);
         at.coordinator(ALPHA).thaw();
-        at.pass(100);
+        at.advance(100);
         at.sim().network().heal(Sim.API, ALPHA);
     }
 
     /// n-1 and n-2 lag so far that both need a full sync. The master is lost while both syncs are running.
-    private static void theMasterDiesWhileAllCopyFromIt(Schedule at) {
+    private static void theMasterDiesDuringFullSyncs(Schedule at) {
         at.writeWithout(ZERO);
         at.coordinator(ALPHA).freeze();
         at.cut(ZERO, ONE, TWO);
-        Probe client = at.clientOf(ZERO);
+        ScriptedClient client = at.clientOf(ZERO);
         for (int i = 0; i < 20; i++) {
             client.write();
         }
-        at.pass(6_000);
-        at.atOnce(
-                () -> at.node(ONE).upstream().isCopying()
-                        && at.node(TWO).upstream().isCopying(),
+        at.advance(6_000);
+        at.immediatelyWhen(
+                () -> at.node(ONE).upstream().isInFullSync()
+                        && at.node(TWO).upstream().isInFullSync(),
                 () -> at.cut(ZERO, ALPHA, ONE, TWO),
                 () -> at.heal(ZERO, ONE, TWO));
         at.coordinator(ALPHA).thaw();

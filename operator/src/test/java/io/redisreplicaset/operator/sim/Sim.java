@@ -19,10 +19,10 @@ import java.util.function.UnaryOperator;
 final class Sim {
     static final String SET_ID = "set";
     static final String API = "api";
-    private static final long GLANCE = 50 * VirtualTime.MS;
+    private static final long POLL_INTERVAL = 50 * VirtualTime.MS;
 
     /// An action that runs once, as soon as its condition is true.
-    private record Trap(BooleanSupplier isSo, Runnable then) {}
+    private record Trigger(BooleanSupplier condition, Runnable then) {}
 
     private final SimSettings settings;
     private final Mutation mutation;
@@ -34,10 +34,10 @@ final class Sim {
     private final Cluster cluster;
     private final Rules rules;
     private final List<Coordinator> coordinators = new ArrayList<>();
-    private final List<User> users = new ArrayList<>();
+    private final List<SimClient> users = new ArrayList<>();
     private final Map<String, String> lastEvents = new HashMap<>();
     private final Map<Reason, Integer> events = new EnumMap<>(Reason.class);
-    private final List<Trap> traps = new ArrayList<>();
+    private final List<Trigger> triggers = new ArrayList<>();
     private Faults faults = Faults.NONE;
     private SetIntent intent;
     private Duration clockSkew = Duration.ZERO;
@@ -60,12 +60,12 @@ final class Sim {
     }
 
     /// Sets the skew of all clocks. No behaviour may depend on it.
-    void clocksAreOffBy(Duration skew) {
+    void setClockSkew(Duration skew) {
         clockSkew = skew;
     }
 
     /// Makes latencies, delays and sizes random instead of fixed and minimal.
-    void isNotCalm() {
+    void randomizeTiming() {
         isCalm = false;
     }
 
@@ -81,7 +81,7 @@ final class Sim {
         cluster.begin();
         coordinators.forEach(Coordinator::begin);
         for (int i = 1; i <= userCount; i++) {
-            User user = new User(this, "user-" + i, random.split());
+            SimClient user = new SimClient(this, "user-" + i, random.split());
             users.add(user);
             user.begin();
         }
@@ -93,10 +93,10 @@ final class Sim {
     void step() {
         steps++;
         time.runNext();
-        for (Trap trap : List.copyOf(traps)) {
-            if (trap.isSo().getAsBoolean()) {
-                traps.remove(trap);
-                trap.then().run();
+        for (Trigger trigger : List.copyOf(triggers)) {
+            if (trigger.condition().getAsBoolean()) {
+                triggers.remove(trigger);
+                trigger.then().run();
             }
         }
     }
@@ -116,20 +116,20 @@ final class Sim {
     /// Runs the simulation and polls the condition periodically.
     ///
     /// @return whether the condition became true in time
-    boolean runUntil(BooleanSupplier isSo, long atMostNanos) {
+    boolean runUntil(BooleanSupplier condition, long atMostNanos) {
         long end = time.now() + atMostNanos;
-        while (!isSo.getAsBoolean()) {
+        while (!condition.getAsBoolean()) {
             if (time.now() >= end) {
                 return false;
             }
-            runFor(GLANCE);
+            runFor(POLL_INTERVAL);
         }
         return true;
     }
 
     /// Runs `then` once, directly after the event that makes the condition true.
-    void when(BooleanSupplier isSo, Runnable then) {
-        traps.add(new Trap(isSo, then));
+    void when(BooleanSupplier condition, Runnable then) {
+        triggers.add(new Trigger(condition, then));
     }
 
     // ------------------------------------------------------------------ parts
@@ -174,7 +174,7 @@ final class Sim {
         return coordinators;
     }
 
-    List<User> users() {
+    List<SimClient> users() {
         return users;
     }
 
@@ -183,7 +183,7 @@ final class Sim {
     }
 
     /// Changes the desired state of the set.
-    void wants(UnaryOperator<SetIntent> change) {
+    void changeIntent(UnaryOperator<SetIntent> change) {
         intent = change.apply(intent);
         cluster.changed();
     }
@@ -243,7 +243,7 @@ final class Sim {
     }
 
     /// The delay between a coordinator's decision and its execution.
-    long handNanos() {
+    long actionDelayNanos() {
         return isCalm ? 0 : random.nextLong(2 * VirtualTime.MS);
     }
 

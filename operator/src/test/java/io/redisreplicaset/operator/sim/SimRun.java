@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 final class SimRun {
     /// The time within which a recoverable set must converge. It covers the longest waits: a change of voters that
     /// cannot commit, a failed attempt, and the backoff after it.
-    private static final long PEACE = 120 * VirtualTime.SECOND;
+    private static final long RECOVERY_TIMEOUT = 120 * VirtualTime.SECOND;
 
     /// The time after which the run checks whether the set is recoverable at all.
-    private static final long PATIENCE = 20 * VirtualTime.SECOND;
+    private static final long RECOVERABILITY_CHECK_DELAY = 20 * VirtualTime.SECOND;
 
     private static final int USERS = 3;
 
@@ -39,8 +39,8 @@ final class SimRun {
     private final SimSettings settings;
     private final FaultMix mix;
     private final Sim sim;
-    private final DrawnFaults faults;
-    private final Wholeness whole;
+    private final RandomFaults faults;
+    private final Convergence whole;
     private final long faultNanos;
 
     SimRun(long seed, Mutation mutation) {
@@ -54,9 +54,9 @@ final class SimRun {
         mix = FaultMix.drawn(random.split());
         faultNanos = random.nextLong(10, 30) * VirtualTime.SECOND;
         sim = new Sim(settings, mutation, random.split());
-        whole = new Wholeness(sim);
-        sim.isNotCalm();
-        faults = new DrawnFaults(sim, mix, random.split());
+        whole = new Convergence(sim);
+        sim.randomizeTiming();
+        faults = new RandomFaults(sim, mix, random.split());
         sim.faults(faults);
     }
 
@@ -69,7 +69,7 @@ final class SimRun {
     }
 
     SimRun withClocksOffBy(Duration skew) {
-        sim.clocksAreOffBy(skew);
+        sim.setClockSkew(skew);
         return this;
     }
 
@@ -81,19 +81,19 @@ final class SimRun {
             faults.begin();
             sim.runFor(faultNanos);
             faults.end();
-            return peace();
+            return recover();
         } catch (Violation | IllegalStateException | IllegalArgumentException | UnsupportedOperationException broken) {
             throw new Failure(seed, settings, mix, sim, broken);
         }
     }
 
-    private End peace() {
-        boolean isWhole = sim.runUntil(whole::is, PATIENCE);
-        if (!isWhole && !new Prospects(sim).areGood()) {
+    private End recover() {
+        boolean hasConverged = sim.runUntil(whole::isReached, RECOVERABILITY_CHECK_DELAY);
+        if (!hasConverged && !new RecoveryOracle(sim).isRecoverable()) {
             return End.BLOCKED;
         }
-        if (!isWhole && !sim.runUntil(whole::is, PEACE - PATIENCE)) {
-            if (new Prospects(sim).areGood()) {
+        if (!hasConverged && !sim.runUntil(whole::isReached, RECOVERY_TIMEOUT - RECOVERABILITY_CHECK_DELAY)) {
+            if (new RecoveryOracle(sim).isRecoverable()) {
                 throw new IllegalStateException("the set does not find back: " + whole.missing());
             }
             return End.BLOCKED;
@@ -102,9 +102,9 @@ final class SimRun {
         if (!sim.runUntil(() -> sim.rules().answers() > before, 20 * VirtualTime.SECOND)) {
             throw new IllegalStateException("a master serves, and no write is answered");
         }
-        sim.users().forEach(User::stop);
+        sim.users().forEach(SimClient::stop);
         sim.pingsAreOff();
-        if (!sim.runUntil(() -> whole.is() && whole.holdsTheSame(), 30 * VirtualTime.SECOND)) {
+        if (!sim.runUntil(() -> whole.isReached() && whole.allHoldSameData(), 30 * VirtualTime.SECOND)) {
             throw new IllegalStateException("the nodes do not come to hold the same: " + whole.missing());
         }
         return End.WHOLE;

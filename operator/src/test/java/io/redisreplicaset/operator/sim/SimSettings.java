@@ -19,14 +19,14 @@ import java.util.SplittableRandom;
 /// @param linkTimeoutMillis the idle time after which a replication link is closed
 /// @param quorumMillis how long a reply is held before its outcome is unknown
 /// @param shutdownMillis how long a terminating node waits for a switchover
-/// @param leadsClients whether coordinators route new connections, as on Kubernetes; otherwise the labels do
+/// @param routesClients whether coordinators route new connections, as on Kubernetes; otherwise the labels do
 record SimSettings(
         int replicas,
         Durability durability,
         OptionalInt writeQuorum,
         TopologyType topology,
         boolean persistent,
-        Memory memory,
+        Persistence memory,
         int coordinators,
         long detectionMillis,
         long isolationMillis,
@@ -34,9 +34,9 @@ record SimSettings(
         long quorumMillis,
         long shutdownMillis,
         long backlogBytes,
-        boolean leadsClients) {
+        boolean routesClients) {
     /// The data that survives when a process is killed.
-    enum Memory {
+    enum Persistence {
         /// The last snapshot, which is older than the node's last ack.
         SNAPSHOTS,
         /// An AOF that was written before each ack.
@@ -50,7 +50,7 @@ record SimSettings(
                 OptionalInt.empty(),
                 TopologyType.STAR,
                 true,
-                Memory.SNAPSHOTS,
+                Persistence.SNAPSHOTS,
                 1,
                 2_000,
                 2_000,
@@ -73,7 +73,7 @@ record SimSettings(
                 hasOwnQuorum ? OptionalInt.of(1 + random.nextInt(replicas)) : OptionalInt.empty(),
                 random.nextInt(3) == 0 ? TopologyType.CHAIN : TopologyType.STAR,
                 random.nextInt(3) > 0,
-                random.nextInt(3) == 0 ? Memory.LOG : Memory.SNAPSHOTS,
+                random.nextInt(3) == 0 ? Persistence.LOG : Persistence.SNAPSHOTS,
                 random.nextInt(3) == 0 ? 2 : 1,
                 detection,
                 detection * (1 + random.nextInt(2)),
@@ -85,38 +85,38 @@ record SimSettings(
     }
 
     SimSettings with(TopologyType newTopology) {
-        return of(newTopology, writeQuorum, memory, coordinators, linkTimeoutMillis, backlogBytes, leadsClients);
+        return of(newTopology, writeQuorum, memory, coordinators, linkTimeoutMillis, backlogBytes, routesClients);
     }
 
-    SimSettings with(Memory newMemory) {
-        return of(topology, writeQuorum, newMemory, coordinators, linkTimeoutMillis, backlogBytes, leadsClients);
+    SimSettings with(Persistence newMemory) {
+        return of(topology, writeQuorum, newMemory, coordinators, linkTimeoutMillis, backlogBytes, routesClients);
     }
 
     SimSettings withWriteQuorum(int quorum) {
         return of(
-                topology, OptionalInt.of(quorum), memory, coordinators, linkTimeoutMillis, backlogBytes, leadsClients);
+                topology, OptionalInt.of(quorum), memory, coordinators, linkTimeoutMillis, backlogBytes, routesClients);
     }
 
     SimSettings withCoordinators(int count) {
-        return of(topology, writeQuorum, memory, count, linkTimeoutMillis, backlogBytes, leadsClients);
+        return of(topology, writeQuorum, memory, count, linkTimeoutMillis, backlogBytes, routesClients);
     }
 
     SimSettings withLinkTimeout(long millis) {
-        return of(topology, writeQuorum, memory, coordinators, millis, backlogBytes, leadsClients);
+        return of(topology, writeQuorum, memory, coordinators, millis, backlogBytes, routesClients);
     }
 
     SimSettings withBacklog(long bytes) {
-        return of(topology, writeQuorum, memory, coordinators, linkTimeoutMillis, bytes, leadsClients);
+        return of(topology, writeQuorum, memory, coordinators, linkTimeoutMillis, bytes, routesClients);
     }
 
-    SimSettings leadingClients() {
+    SimSettings routingClients() {
         return of(topology, writeQuorum, memory, coordinators, linkTimeoutMillis, backlogBytes, true);
     }
 
     private SimSettings of(
             TopologyType newTopology,
             OptionalInt quorum,
-            Memory newMemory,
+            Persistence newMemory,
             int coordinatorCount,
             long linkTimeout,
             long backlog,
@@ -155,7 +155,7 @@ record SimSettings(
                 writeQuorum,
                 topology,
                 true,
-                Memory.SNAPSHOTS,
+                Persistence.SNAPSHOTS,
                 coordinators,
                 detectionMillis,
                 isolationMillis,
@@ -163,7 +163,7 @@ record SimSettings(
                 quorumMillis,
                 shutdownMillis,
                 backlogBytes,
-                leadsClients);
+                routesClients);
     }
 
     /// Mirrors the resource's default: with fewer than three nodes there is no majority to be isolated from.
@@ -211,6 +211,6 @@ record SimSettings(
                 quorumMillis,
                 shutdownMillis,
                 backlogBytes,
-                leadsClients);
+                routesClients);
     }
 }

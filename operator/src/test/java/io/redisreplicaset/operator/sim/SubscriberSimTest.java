@@ -19,15 +19,15 @@ final class SubscriberSimTest {
 
     /// One write is committed. A second one reaches no replica, and then the master is lost.
     private static Schedule losesAnUncommittedWrite(Mutation mutation) {
-        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), mutation).begun();
+        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM), mutation).started();
         new Subscriber(at.sim()).begin();
         at.writeWithout("n-0");
         at.cut("n-0", "n-1", "n-2");
         at.clientOf("n-0").write();
-        at.pass(100);
+        at.advance(100);
         at.loseDisk("n-0");
-        at.pass(10_000);
-        at.settled();
+        at.advance(10_000);
+        at.awaitConvergence();
         return at;
     }
 

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 /// A switchover that is aborted, or loses its coordinator, does not reduce the set's ability to serve and recover.
 final class SwitchoverSimTest {
     private static final SimSettings QUORUM =
-            SimSettings.of(3, Durability.QUORUM).leadingClients();
+            SimSettings.of(3, Durability.QUORUM).routingClients();
 
     /// Starts a switchover. Once the master pauses writes, the coordinator reaches the API server but no data node.
     private static Schedule cutOffWhilePaused() {
-        Schedule at = new Schedule(QUORUM, Mutation.NONE).begun();
-        at.atOnce(
+        Schedule at = new Schedule(QUORUM, Mutation.NONE).started();
+        at.immediatelyWhen(
                 () -> at.node("n-0").membership().status(at.node("n-0").now()).paused(),
                 () -> Stream.of("n-0", "n-1", "n-2")
                         .forEach(node ->
                                 at.sim().network().cut("alpha", at.pod(node).host())),
-                () -> at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
+                () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
         at.until(() -> at.sim().store().record().epoch() == 2);
         at.until(() -> isPaused(at));
         return at;
@@ -34,7 +34,7 @@ final class SwitchoverSimTest {
 
         at.loseDisk("n-1");
         at.loseDisk("n-2");
-        at.settled();
+        at.awaitConvergence();
 
         assertThat(at.sim().store().record().config().voters())
                 .as("the master stays a voter, and two new disks replace the lost ones")
@@ -43,25 +43,25 @@ final class SwitchoverSimTest {
                         voter -> before.stream().anyMatch(old -> old.nodeId().equals(voter.nodeId())))
                 .extracting(Voter::nodeId)
                 .containsExactly(at.node("n-0").membership().nodeId());
-        Probe client = at.clientOf("n-0");
+        ScriptedClient client = at.clientOf("n-0");
         int write = client.write();
         at.until(() -> client.isDone(write));
     }
 
     @Test
     void two_lost_disks_are_replaced_while_the_master_lives() {
-        losesTwoDisks(new Schedule(QUORUM, Mutation.NONE).begun());
+        losesTwoDisks(new Schedule(QUORUM, Mutation.NONE).started());
     }
 
     @Test
-    void two_lost_disks_are_replaced_after_a_switchover_that_came_to_nothing() {
+    void two_lost_disks_are_replaced_after_an_aborted_switchover() {
         Schedule at = cutOffWhilePaused();
         at.coordinator("alpha").crash();
-        at.sim().wants(intent -> IntentChange.switchover(intent, Optional.empty()));
+        at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.empty()));
         at.healAll();
         at.coordinator("alpha").begin();
-        at.pass(10_000);
-        at.settled();
+        at.advance(10_000);
+        at.awaitConvergence();
 
         losesTwoDisks(at);
     }
@@ -70,13 +70,13 @@ final class SwitchoverSimTest {
     @Test
     void a_master_that_nobody_fenced_in_time_is_not_fenced_later() {
         Schedule at = cutOffWhilePaused();
-        at.sim().wants(intent -> IntentChange.switchover(intent, Optional.empty()));
-        at.pass(6_000);
-        Probe client = at.clientOf("n-0");
+        at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.empty()));
+        at.advance(6_000);
+        ScriptedClient client = at.clientOf("n-0");
         int write = client.write();
         at.until(() -> client.isDone(write));
         at.healAll();
-        at.pass(10_000);
+        at.advance(10_000);
 
         assertThat(at.isMasterOf("n-0", 1)).as(at.sim().trace().tail()).isTrue();
         int another = client.write();
@@ -89,42 +89,42 @@ final class SwitchoverSimTest {
 
     @Test
     void clients_of_a_master_that_is_promoted_again_wait_although_it_held_writes() {
-        Schedule at = new Schedule(QUORUM, Mutation.NONE).begun();
-        at.sim().isNotCalm();
-        Probe client = at.clientOf("n-0");
-        at.atOnce(
+        Schedule at = new Schedule(QUORUM, Mutation.NONE).started();
+        at.sim().randomizeTiming();
+        ScriptedClient client = at.clientOf("n-0");
+        at.immediatelyWhen(
                 () -> isPaused(at),
                 () -> at.coordinator("alpha").crash(),
-                () -> at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
+                () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
         int write = client.write();
 
         at.sim()
-                .wants(intent ->
+                .changeIntent(intent ->
                         IntentChange.writeQuorum(IntentChange.switchover(intent, Optional.empty()), OptionalInt.of(3)));
         at.coordinator("alpha").begin();
-        at.pass(10_000);
+        at.advance(10_000);
 
         assertThat(client.isDone(write)).as(at.sim().trace().tail()).isTrue();
     }
 
     @Test
     void a_target_whose_answer_gets_lost_stays_master_and_keeps_what_it_answered() {
-        Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC).leadingClients(), Mutation.NONE).begun();
-        at.atOnce(
+        Schedule at = new Schedule(SimSettings.of(3, Durability.ASYNC).routingClients(), Mutation.NONE).started();
+        at.immediatelyWhen(
                 () -> at.hasPromised("n-2", 2),
                 () -> at.sim()
                         .time()
                         .after(
                                 1_500_000,
                                 () -> at.sim().network().cut(at.pod("n-2").host(), "alpha")),
-                () -> at.sim().wants(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
+                () -> at.sim().changeIntent(intent -> IntentChange.switchover(intent, Optional.of("n-2"))));
         at.until(() -> at.isMasterOf("n-2", 2));
-        Probe client = at.clientOf("n-2");
+        ScriptedClient client = at.clientOf("n-2");
         int write = client.write();
         at.until(() -> client.isDone(write));
-        at.pass(300);
+        at.advance(300);
         at.healAll();
-        at.pass(10_000);
+        at.advance(10_000);
 
         assertThat(at.isMasterOf("n-2", 2)).as(at.sim().trace().tail()).isTrue();
     }

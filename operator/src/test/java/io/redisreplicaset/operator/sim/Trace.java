@@ -19,41 +19,41 @@ final class Trace {
     private static final int KEPT = 60;
 
     /// One trace line. `details` must be immutable.
-    private record Line(long nanos, String who, String what, List<Object> details) {
+    private record Line(long nanos, String actor, String what, List<Object> details) {
         String render() {
             String words = details.stream().map(String::valueOf).collect(Collectors.joining(" "));
-            return String.format(Locale.ROOT, "%10.3f %-10s %-11s %s", nanos / 1e9, who, what, words)
+            return String.format(Locale.ROOT, "%10.3f %-10s %-11s %s", nanos / 1e9, actor, what, words)
                     .stripTrailing();
         }
     }
 
-    private final List<Line> story = new ArrayList<>();
+    private final List<Line> allLines = new ArrayList<>();
     private final Line[] ring = new Line[KEPT];
     private final VirtualTime time;
     private long lines;
-    private boolean tellsAll;
+    private boolean keepsAll;
 
     Trace(VirtualTime time) {
         this.time = time;
     }
 
     /// From here on every line is kept.
-    void tellAll() {
-        tellsAll = true;
+    void keepAll() {
+        keepsAll = true;
     }
 
-    void add(String who, String what, Object... details) {
-        Line line = new Line(time.now(), who, what, Arrays.asList(details));
+    void add(String actor, String what, Object... details) {
+        Line line = new Line(time.now(), actor, what, Arrays.asList(details));
         ring[(int) (lines++ % KEPT)] = line;
-        if (tellsAll) {
-            story.add(line);
+        if (keepsAll) {
+            allLines.add(line);
         }
     }
 
     /// Adds a high-volume line, but only if all lines are kept: it would crowd the others out of the ring buffer.
-    void addDetail(String who, String what, Object... details) {
-        if (tellsAll) {
-            add(who, what, details);
+    void addDetail(String actor, String what, Object... details) {
+        if (keepsAll) {
+            add(actor, what, details);
         }
     }
 
@@ -66,18 +66,18 @@ final class Trace {
         return text.toString();
     }
 
-    /// Every line since [#tellAll].
+    /// Every line since [#keepAll].
     List<String> all() {
-        return story.stream().map(Line::render).toList();
+        return allLines.stream().map(Line::render).toList();
     }
 
     /// Removes and returns the lines since the previous call, omitting the kinds in `leftOut`.
     List<String> takeAll(Set<String> leftOut) {
-        List<String> lines = story.stream()
+        List<String> lines = allLines.stream()
                 .filter(line -> !leftOut.contains(line.what()))
                 .map(Line::render)
                 .toList();
-        story.clear();
+        allLines.clear();
         return lines;
     }
 }

@@ -44,9 +44,9 @@ final class UpstreamSide {
     private @Nullable Connection connection;
     private long retryDelay = FIRST_RETRY;
     private long downSince;
-    private long lastHeard;
-    private boolean hasNews;
-    private String lastComplaint = "";
+    private long lastReceived;
+    private boolean isAckDue;
+    private String lastError = "";
     private final List<Ack> relayed = new ArrayList<>();
 
     UpstreamSide(Sim sim, NodeProcess node) {
@@ -62,7 +62,7 @@ final class UpstreamSide {
         return state == State.UP;
     }
 
-    boolean isCopying() {
+    boolean isInFullSync() {
         return state == State.SYNCING;
     }
 
@@ -85,14 +85,14 @@ final class UpstreamSide {
         target = newTarget;
         retryDelay = FIRST_RETRY;
         downSince = node.now();
-        node.tell("follows", newTarget.address(), "in epoch", newTarget.epoch());
+        node.addTrace("follows", newTarget.address(), "in epoch", newTarget.epoch());
         open();
     }
 
     /// Closes the link. Afterwards nothing from the upstream is applied or acked.
     void close() {
         if (state != State.NONE) {
-            node.tell("unlinked");
+            node.addTrace("unlinked");
         }
         leave();
         target = null;
@@ -106,7 +106,7 @@ final class UpstreamSide {
         }
         state = State.NONE;
         relayed.clear();
-        hasNews = false;
+        isAckDue = false;
     }
 
     void processEnded(boolean closesConnections) {
@@ -125,7 +125,7 @@ final class UpstreamSide {
             return;
         }
         state = State.OPENING;
-        lastHeard = node.now();
+        lastReceived = node.now();
         boolean holdsData = node.data().end().lastWrite() > 0;
         ReplicaHello hello = node.membership().replica().hello(holdsData);
         PsyncRequest request = node.data().request();
@@ -143,15 +143,15 @@ final class UpstreamSide {
         }
         boolean wasUp = state == State.UP;
         state = State.WAITING;
-        if (wasUp || !why.equals(lastComplaint)) {
-            node.tell("no link", why);
+        if (wasUp || !why.equals(lastError)) {
+            node.addTrace("no link", why);
             sim.notifyWatchers(node, "link");
         }
-        lastComplaint = why;
+        lastError = why;
         long delay = wasUp ? 0 : retryDelay;
         retryDelay = wasUp ? FIRST_RETRY : Math.min(LONGEST_RETRY, retryDelay * 2);
         Upstream waitingFor = target;
-        node.turnAfter(delay, () -> {
+        node.runIterationAfter(delay, () -> {
             if (state == State.WAITING && waitingFor != null && waitingFor.equals(target)) {
                 open();
             }
@@ -163,7 +163,7 @@ final class UpstreamSide {
         if (state == State.NONE || state == State.WAITING) {
             return;
         }
-        if (node.now() - lastHeard > sim.settings().linkTimeoutMillis() * VirtualTime.MS) {
+        if (node.now() - lastReceived > sim.settings().linkTimeoutMillis() * VirtualTime.MS) {
             retryLater("silent");
         } else if (state == State.UP) {
             ack();
@@ -179,15 +179,15 @@ final class UpstreamSide {
 
     /// Schedules an ack for the end of this event-loop iteration, because a higher offset may now be acked.
     void ackSoon() {
-        hasNews = true;
+        isAckDue = true;
     }
 
     void endOfIteration() {
         Connection open = connection;
-        if (hasNews && state == State.UP) {
+        if (isAckDue && state == State.UP) {
             ack();
         }
-        hasNews = false;
+        isAckDue = false;
         if (!relayed.isEmpty() && open != null && state == State.UP) {
             open.wire.sendAsClient(new OfReplication.Acks(relayed));
         }
@@ -221,10 +221,10 @@ final class UpstreamSide {
                             .map(process -> process.downstream().accept(asking)));
         }
 
-        private void whilePresent(Runnable work) {
+        private void ifCurrent(Runnable work) {
             node.mainThread().run(() -> {
                 if (equals(connection)) {
-                    lastHeard = node.now();
+                    lastReceived = node.now();
                     work.run();
                 }
             });
@@ -232,7 +232,7 @@ final class UpstreamSide {
 
         @Override
         public void opened() {
-            whilePresent(() -> {
+            ifCurrent(() -> {
                 state = State.GREETING;
                 wire.sendAsClient(new OfReplication.Hello(hello));
             });
@@ -240,12 +240,12 @@ final class UpstreamSide {
 
         @Override
         public void closed() {
-            whilePresent(() -> retryLater("closed"));
+            ifCurrent(() -> retryLater("closed"));
         }
 
         @Override
         public void received(OfReplication message) {
-            whilePresent(() -> take(message));
+            ifCurrent(() -> take(message));
         }
 
         private void take(OfReplication message) {
@@ -290,7 +290,7 @@ final class UpstreamSide {
         private void isUp(String how, Entry end) {
             state = State.UP;
             retryDelay = FIRST_RETRY;
-            node.tell("linked", how, end);
+            node.addTrace("linked", how, end);
             sim.notifyWatchers(node, "synced");
         }
 
@@ -311,13 +311,13 @@ final class UpstreamSide {
                         .markerApplied(saved.end().marker().get(), offset));
             }
             isUp("copied", saved.end());
-            hasNews = true;
+            isAckDue = true;
         }
 
         private void apply(List<Entry> entries) {
             for (Entry entry : entries) {
                 node.data().append(entry.content(), entry.length());
-                hasNews = true;
+                isAckDue = true;
                 sim.rules().applied(node);
                 long offset = node.data().end().endOffset();
                 node.carryOut(node.membership().replica().applied(offset));

@@ -40,19 +40,19 @@ final class Wire<M> {
 
     /// Starts to open a connection.
     ///
-    /// @param door supplies the server endpoint when the request arrives; empty refuses the connection
+    /// @param acceptor supplies the server endpoint when the request arrives; empty refuses the connection
     static <M> Wire<M> open(
             Network network,
             String clientHost,
             String serverHost,
             Function<Wire<M>, End<M>> client,
-            Function<Wire<M>, Optional<? extends End<M>>> door) {
+            Function<Wire<M>, Optional<? extends End<M>>> acceptor) {
         Wire<M> wire = new Wire<>(network, clientHost, serverHost, client);
         wire.toServer.send(() -> {
             if (wire.clientIsGone) {
                 return;
             }
-            Optional<? extends End<M>> answer = door.apply(wire);
+            Optional<? extends End<M>> answer = acceptor.apply(wire);
             if (answer.isEmpty()) {
                 wire.closeAsServer();
                 return;

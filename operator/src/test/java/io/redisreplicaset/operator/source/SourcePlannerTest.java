@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 final class SourcePlannerTest {
     private static final SourceAccess.Known ACCESS = new SourceAccess.Known("token", "text");
-    private static final SourcePlan REST = new SourcePlan.Idle();
+    private static final SourcePlan IDLE = new SourcePlan.Idle();
 
     private Optional<SourceAccess> access = Optional.of(ACCESS);
     private Optional<String> cutover = Optional.empty();
@@ -32,7 +32,7 @@ final class SourcePlannerTest {
     private boolean isSettled = true;
     private boolean holdsData = true;
 
-    private DesiredSource wish() {
+    private DesiredSource desired() {
         return new DesiredSource(access.map(known -> new DesiredSource.Source("old:6379", known)), cutover, replace);
     }
 
@@ -41,11 +41,11 @@ final class SourcePlannerTest {
     }
 
     private SourcePlan plan() {
-        return new SourcePlanner(wish(), report(), holdsData).next();
+        return new SourcePlanner(desired(), report(), holdsData).next();
     }
 
-    private SourceStatusReport standing() {
-        return SourceStatusReport.of(wish(), report(), holdsData, "").orElseThrow();
+    private SourceStatusReport statusReport() {
+        return SourceStatusReport.of(desired(), report(), holdsData, "").orElseThrow();
     }
 
     private String refusal() {
@@ -62,8 +62,8 @@ final class SourcePlannerTest {
     @Test
     void a_set_with_data_waits_for_the_name_of_these_data() {
         stage = Stage.NONE;
-        assertThat(plan()).isEqualTo(REST);
-        assertThat(standing().message()).endsWith("redisreplicaset.io/replace-data=abc");
+        assertThat(plan()).isEqualTo(IDLE);
+        assertThat(statusReport().message()).endsWith("redisreplicaset.io/replace-data=abc");
 
         replace = Optional.of("true");
         assertThat(refusal()).contains("wanted abc", "got 'true'");
@@ -76,11 +76,11 @@ final class SourcePlannerTest {
     void a_set_that_was_cut_over_does_not_follow_again_though_it_is_empty() {
         stage = Stage.CUT_OVER;
         holdsData = false;
-        assertThat(plan()).isEqualTo(REST);
+        assertThat(plan()).isEqualTo(IDLE);
     }
 
     @Test
-    void a_new_master_is_told_the_source_before_it_is_told_to_cut_over() {
+    void a_new_master_is_linked_to_the_source_before_the_cut_over() {
         cutover = Optional.of("safe");
         token = "";
         assertThat(plan()).isEqualTo(new SourcePlan.Link(ACCESS));
@@ -93,8 +93,8 @@ final class SourcePlannerTest {
     void nobody_cuts_over_from_a_source_that_the_resource_may_no_longer_name() {
         cutover = Optional.of("safe");
         access = Optional.of(new SourceAccess.Lacking("Secret old has no key password"));
-        assertThat(plan()).isEqualTo(REST);
-        assertThat(standing().state()).isEqualTo(SourceState.FAILING);
+        assertThat(plan()).isEqualTo(IDLE);
+        assertThat(statusReport().state()).isEqualTo(SourceState.FAILING);
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ final class SourcePlannerTest {
         attempt = found;
         kind = "safe";
         cutover = Optional.of("safe");
-        assertThat(plan()).isEqualTo(REST);
+        assertThat(plan()).isEqualTo(IDLE);
 
         cutover = Optional.empty();
         assertThat(plan()).isEqualTo(Order.of("CUTOVER", "cancel"));
@@ -126,7 +126,7 @@ final class SourcePlannerTest {
         cutover = Optional.of("safe");
         stage = Stage.CUT_OVER;
         isSettled = false;
-        assertThat(plan()).isEqualTo(REST);
+        assertThat(plan()).isEqualTo(IDLE);
 
         isSettled = true;
         assertThat(plan()).isEqualTo(new Withdraw(DesiredSource.CUTOVER, Optional.empty()));
@@ -150,7 +150,7 @@ final class SourcePlannerTest {
     }
 
     @Test
-    void a_word_that_is_none_is_answered_with_those_that_are() {
+    void an_invalid_cut_over_value_is_rejected_with_the_valid_ones() {
         cutover = Optional.of("true");
         assertThat(refusal()).contains("wanted safe, unfenced or force:abc, got 'true'");
     }
@@ -159,7 +159,7 @@ final class SourcePlannerTest {
     void to_remove_the_source_opens_only_a_set_that_has_got_nothing_from_it() {
         access = Optional.empty();
         assertThat(plan()).isEqualTo(Order.of("UNLINK"));
-        assertThat(standing().state()).isEqualTo(SourceState.DETACHED);
+        assertThat(statusReport().state()).isEqualTo(SourceState.DETACHED);
 
         stage = Stage.AWAITING;
         assertThat(plan()).isEqualTo(Order.of("END"));

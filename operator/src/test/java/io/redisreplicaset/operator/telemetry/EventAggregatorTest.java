@@ -11,46 +11,46 @@ import org.junit.jupiter.api.Test;
 final class EventAggregatorTest {
     private static final Instant NOON = Instant.parse("2026-11-25T12:00:00Z");
 
-    private final EventAggregator memory = new EventAggregator();
+    private final EventAggregator aggregator = new EventAggregator();
 
     @Test
-    void what_was_never_said_is_new() {
-        assertThat(memory.nextOccurrence(suspected("it is not ready"), NOON)).isEmpty();
+    void an_event_that_was_never_recorded_is_new() {
+        assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON)).isEmpty();
     }
 
     @Test
-    void the_same_again_counts_the_first_one_up() {
-        memory.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
+    void a_repeated_event_increments_the_count() {
+        aggregator.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
 
         Instant later = NOON.plusSeconds(40);
-        assertThat(memory.nextOccurrence(suspected("it is not ready"), later))
+        assertThat(aggregator.nextOccurrence(suspected("it is not ready"), later))
                 .contains(new EventAggregator.RecordedEvent("cache.1", NOON, later, 2));
     }
 
     @Test
-    void other_words_are_another_event() {
-        memory.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
+    void a_different_message_is_a_different_event() {
+        aggregator.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
 
-        assertThat(memory.nextOccurrence(suspected("it does not answer"), NOON)).isEmpty();
+        assertThat(aggregator.nextOccurrence(suspected("it does not answer"), NOON)).isEmpty();
     }
 
     @Test
     void one_that_the_api_server_has_dropped_by_now_is_made_anew() {
-        memory.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
+        aggregator.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
 
-        assertThat(memory.nextOccurrence(suspected("it is not ready"), NOON.plus(Duration.ofHours(1))))
+        assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON.plus(Duration.ofHours(1))))
                 .isEmpty();
     }
 
     @Test
     void forgets_the_oldest_and_no_more_than_it_must() {
         for (int i = 0; i <= EventAggregator.MAX_REMEMBERED; i++) {
-            memory.remember(suspected("look " + i), new EventAggregator.RecordedEvent("cache." + i, NOON, NOON, 1));
+            aggregator.remember(suspected("look " + i), new EventAggregator.RecordedEvent("cache." + i, NOON, NOON, 1));
         }
 
-        assertThat(memory.size()).isEqualTo(EventAggregator.MAX_REMEMBERED);
-        assertThat(memory.nextOccurrence(suspected("look 0"), NOON)).isEmpty();
-        assertThat(memory.nextOccurrence(suspected("look 1"), NOON)).isPresent();
+        assertThat(aggregator.size()).isEqualTo(EventAggregator.MAX_REMEMBERED);
+        assertThat(aggregator.nextOccurrence(suspected("look 0"), NOON)).isEmpty();
+        assertThat(aggregator.nextOccurrence(suspected("look 1"), NOON)).isPresent();
     }
 
     private static EventAggregator.Subject suspected(String message) {

@@ -24,7 +24,7 @@ final class EventRecorderIT {
     private static final Instant NOON = Instant.parse("2026-11-25T12:00:00Z");
 
     /// Longer than the operator's flush timeout: these tests check the content of Events, not their latency.
-    private static final Duration LAST_WORDS = Duration.ofSeconds(30);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -113,7 +113,7 @@ final class EventRecorderIT {
     }
 
     @Test
-    void a_namespace_that_is_gone_fails_nobody() {
+    void a_missing_namespace_does_not_fail_the_caller() {
         SetReference set = new SetReference("nowhere", "cache", "uid-5");
 
         try (EventRecorder recorder = recorder()) {
@@ -124,7 +124,7 @@ final class EventRecorderIT {
     }
 
     private EventRecorder recorder() {
-        return new EventRecorder(client(), "pod-1", metrics, now::get, LAST_WORDS);
+        return new EventRecorder(client(), "pod-1", metrics, now::get, FLUSH_TIMEOUT);
     }
 
     private static List<Event> eventsAbout(SetReference set) {

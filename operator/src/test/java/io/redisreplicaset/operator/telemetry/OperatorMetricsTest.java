@@ -57,7 +57,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void shows_the_end_of_a_certificate_for_as_long_as_there_is_one() {
+    void exports_the_expiry_of_a_certificate_while_it_exists() {
         metrics.update(CACHE, figures(Phase.RUNNING));
         metrics.certificateExpiry(CACHE, Optional.of(Instant.ofEpochSecond(5)));
         metrics.certificateExpiry(CACHE, Optional.of(Instant.ofEpochSecond(7)));
@@ -140,7 +140,7 @@ final class OperatorMetricsTest {
     }
 
     @Test
-    void counts_what_is_told_written_and_dropped() {
+    void counts_emitted_events_writes_and_dropped_events() {
         metrics.eventEmitted(Reason.MASTER_ELECTED);
         metrics.wrote("status");
         metrics.eventDropped("queue full");

@@ -23,7 +23,7 @@ final class CertificateRulesTest {
     private final Credentials good = authority.issue();
     private final Credentials foreign = new TestCertificates(NOW).issue();
 
-    private static Credentials judge(Map<String, String> files, Instant now) throws InvalidTlsSecretException {
+    private static Credentials validate(Map<String, String> files, Instant now) throws InvalidTlsSecretException {
         return CertificateRules.credentials("mine", Optional.of(files), List.of(), false, now);
     }
 
@@ -34,12 +34,12 @@ final class CertificateRulesTest {
     }
 
     private void assertRefused(String key, String text, String sentence) {
-        assertThatThrownBy(() -> judge(with(key, text), NOW)).hasMessageStartingWith(FIELD + sentence);
+        assertThatThrownBy(() -> validate(with(key, text), NOW)).hasMessageStartingWith(FIELD + sentence);
     }
 
     @Test
     void takes_what_cert_manager_writes() throws InvalidTlsSecretException {
-        assertThat(judge(good.files(), NOW)).isEqualTo(good);
+        assertThat(validate(good.files(), NOW)).isEqualTo(good);
     }
 
     @Test
@@ -53,14 +53,14 @@ final class CertificateRulesTest {
         files.put("tls.key", older.toString());
 
         assertThat(older.toString()).contains("BEGIN RSA");
-        assertThat(judge(files, NOW).files()).isEqualTo(rsa.files());
+        assertThat(validate(files, NOW).files()).isEqualTo(rsa.files());
     }
 
     @Test
     void takes_an_ed25519_key() throws Exception {
         Credentials edwards = authority.issue("Ed25519", KeyPurposeId.id_kp_serverAuth);
 
-        assertThat(judge(edwards.files(), NOW).chain()).isEqualTo(edwards.chain());
+        assertThat(validate(edwards.files(), NOW).chain()).isEqualTo(edwards.chain());
     }
 
     @Test
@@ -106,9 +106,9 @@ final class CertificateRulesTest {
 
     @Test
     void refuses_a_certificate_outside_of_its_time() {
-        assertThatThrownBy(() -> judge(good.files(), NOW.plus(Duration.ofDays(90))))
+        assertThatThrownBy(() -> validate(good.files(), NOW.plus(Duration.ofDays(90))))
                 .hasMessageEndingWith("valid now, got a chain that expired at 2026-04-01T00:00:00Z");
-        assertThatThrownBy(() -> judge(good.files(), NOW.minus(Duration.ofDays(1))))
+        assertThatThrownBy(() -> validate(good.files(), NOW.minus(Duration.ofDays(1))))
                 .hasMessageEndingWith("valid now, got one that is not valid before 2025-12-31T23:00:00Z");
     }
 
@@ -119,9 +119,9 @@ final class CertificateRulesTest {
         Map<String, String> ofClient =
                 authority.issue("EC", KeyPurposeId.id_kp_clientAuth).files();
 
-        assertThat(judge(ofServer, NOW).servesClients()).isFalse();
+        assertThat(validate(ofServer, NOW).servesClients()).isFalse();
         assertThatThrownBy(() -> CertificateRules.credentials("mine", Optional.of(ofServer), List.of(), true, NOW))
                 .hasMessageContaining("wanted the usage 'client auth' too");
-        assertThatThrownBy(() -> judge(ofClient, NOW)).hasMessageContaining("wanted the usage 'server auth'");
+        assertThatThrownBy(() -> validate(ofClient, NOW)).hasMessageContaining("wanted the usage 'server auth'");
     }
 }

@@ -25,7 +25,7 @@ final class ManagedCasTest {
     }
 
     /// Reconciles the certificates on the given day, like an operator whose only state is the Secrets.
-    private Credentials lookOn(int day, List<String> names) throws InvalidTlsSecretException {
+    private Credentials reconcileOn(int day, List<String> names) throws InvalidTlsSecretException {
         authorities =
                 ManagedCas.read("ca", authorities.at(day(day), "cache", RANDOM).files());
         Credentials next = authorities.credentials(present, "cache", names, List.of(), day(day), RANDOM);
@@ -33,13 +33,13 @@ final class ManagedCasTest {
         return next;
     }
 
-    private Credentials lookOn(int day) throws InvalidTlsSecretException {
-        return lookOn(day, NAMES);
+    private Credentials reconcileOn(int day) throws InvalidTlsSecretException {
+        return reconcileOn(day, NAMES);
     }
 
     @Test
     void its_certificate_passes_the_rules_for_those_of_users() throws InvalidTlsSecretException {
-        Credentials made = lookOn(0);
+        Credentials made = reconcileOn(0);
 
         assertThat(CertificateRules.credentials("own", Optional.of(made.files()), List.of(), true, BEGIN))
                 .isEqualTo(made);
@@ -48,10 +48,10 @@ final class ManagedCasTest {
 
     @Test
     void a_certificate_is_replaced_with_a_third_of_its_life_left() throws InvalidTlsSecretException {
-        Credentials first = lookOn(0);
+        Credentials first = reconcileOn(0);
 
-        assertThat(lookOn(59)).isEqualTo(first);
-        Credentials second = lookOn(60);
+        assertThat(reconcileOn(59)).isEqualTo(first);
+        Credentials second = reconcileOn(60);
         assertThat(second.notAfter()).isEqualTo(day(150));
         assertThat(second.key()).isNotEqualTo(first.key());
         assertThat(second.authorities()).isEqualTo(first.authorities());
@@ -59,35 +59,35 @@ final class ManagedCasTest {
 
     @Test
     void other_names_bring_another_certificate() throws InvalidTlsSecretException {
-        Credentials first = lookOn(0);
+        Credentials first = reconcileOn(0);
 
-        assertThat(lookOn(1, List.of("cache")).leaf()).isNotEqualTo(first.leaf());
+        assertThat(reconcileOn(1, List.of("cache")).leaf()).isNotEqualTo(first.leaf());
     }
 
     @Test
     void the_next_ca_is_trusted_for_half_a_year_before_it_signs() throws InvalidTlsSecretException {
-        X509Certificate first = lookOn(0).authorities().getFirst();
+        X509Certificate first = reconcileOn(0).authorities().getFirst();
 
-        assertThat(lookOn(3_284).authorities()).containsExactly(first);
-        X509Certificate second = lookOn(3_285).authorities().getLast();
+        assertThat(reconcileOn(3_284).authorities()).containsExactly(first);
+        X509Certificate second = reconcileOn(3_285).authorities().getLast();
         assertThat(second).isNotEqualTo(first);
-        assertThat(lookOn(3_464).anchor(day(3_464))).contains(first);
-        assertThat(lookOn(3_465).anchor(day(3_465))).contains(second);
-        assertThat(lookOn(3_649).authorities()).containsExactly(first, second);
-        assertThat(lookOn(3_650).authorities()).containsExactly(second);
+        assertThat(reconcileOn(3_464).anchor(day(3_464))).contains(first);
+        assertThat(reconcileOn(3_465).anchor(day(3_465))).contains(second);
+        assertThat(reconcileOn(3_649).authorities()).containsExactly(first, second);
+        assertThat(reconcileOn(3_650).authorities()).containsExactly(second);
     }
 
     @Test
     void an_operator_that_comes_back_late_makes_no_certificate_that_outlives_its_ca() throws InvalidTlsSecretException {
-        lookOn(0);
+        reconcileOn(0);
 
-        assertThat(lookOn(3_640).notAfter()).isEqualTo(day(3_730));
-        assertThat(lookOn(20_000).notAfter()).isEqualTo(day(20_090));
+        assertThat(reconcileOn(3_640).notAfter()).isEqualTo(day(3_730));
+        assertThat(reconcileOn(20_000).notAfter()).isEqualTo(day(20_090));
     }
 
     @Test
     void a_ca_without_its_key_is_refused_and_not_replaced() throws InvalidTlsSecretException {
-        Credentials made = lookOn(0);
+        Credentials made = reconcileOn(0);
         Map<String, String> files = new HashMap<>(authorities.files());
         files.put("ca.key", Pem.of(made.key()));
 

@@ -34,7 +34,7 @@ final class RolloverTest {
         return new Rollover(given, wanted, Map.of("cache-0", first, "cache-1", second), NOW).next();
     }
 
-    private static void assertGives(Step step, Credentials files) {
+    private static void assertDeploys(Step step, Credentials files) {
         assertThat(step)
                 .isInstanceOfSatisfying(
                         Step.Deploy.class, give -> assertThat(give.next()).isEqualTo(files));
@@ -44,7 +44,7 @@ final class RolloverTest {
     void a_certificate_of_the_same_ca_waits_for_nobody() {
         Credentials renewed = authority.issue();
 
-        assertGives(next(old, renewed, having(old), Optional.empty()), renewed);
+        assertDeploys(next(old, renewed, having(old), Optional.empty()), renewed);
     }
 
     @Test
@@ -61,10 +61,10 @@ final class RolloverTest {
         Credentials trusting = old.trusting(both);
         Step waiting = new Step.Wait("Waiting for cache-1 to trust the new CA");
 
-        assertGives(next(old, foreign, having(old), having(old)), trusting);
+        assertDeploys(next(old, foreign, having(old), having(old)), trusting);
         assertThat(next(trusting, foreign, having(trusting), having(old))).isEqualTo(waiting);
         assertThat(next(trusting, foreign, having(trusting), Optional.empty())).isEqualTo(waiting);
-        assertGives(next(trusting, foreign, having(trusting), having(trusting)), foreign.trusting(both));
+        assertDeploys(next(trusting, foreign, having(trusting), having(trusting)), foreign.trusting(both));
     }
 
     @Test
@@ -75,7 +75,7 @@ final class RolloverTest {
         assertThat(next(showing, foreign, having(showing), having(old.trusting(both))))
                 .isEqualTo(waiting);
         assertThat(next(showing, foreign, having(showing), Optional.empty())).isEqualTo(waiting);
-        assertGives(next(showing, foreign, having(showing), having(showing)), foreign);
+        assertDeploys(next(showing, foreign, having(showing), having(showing)), foreign);
     }
 
     /// Each step is planned from the Secret and the nodes alone, so the operator may restart after any step.
@@ -113,19 +113,19 @@ final class RolloverTest {
 
         Step step = new Rollover(old.trusting(both), foreign, Map.of("cache-0", Optional.empty()), late).next();
 
-        assertGives(step, foreign.trusting(both));
+        assertDeploys(step, foreign.trusting(both));
     }
 
     @Test
-    void an_ended_certificate_is_trusted_until_no_node_may_show_it() {
+    void an_expired_certificate_is_trusted_until_no_node_may_present_it() {
         Instant late = old.notAfter().plusSeconds(1);
         Credentials renewed = new TestCertificates(late).issue();
         Credentials trusting = old.trusting(renewed.authorities());
         Credentials showing = renewed.trusting(List.of(renewed.authorities().getFirst(), old.leaf()));
 
-        assertGives(new Rollover(trusting, renewed, Map.of("cache-0", having(old)), late).next(), showing);
+        assertDeploys(new Rollover(trusting, renewed, Map.of("cache-0", having(old)), late).next(), showing);
         assertThat(new Rollover(showing, renewed, Map.of("cache-0", having(old)), late).next())
                 .isInstanceOf(Step.Wait.class);
-        assertGives(new Rollover(showing, renewed, Map.of("cache-0", having(showing)), late).next(), renewed);
+        assertDeploys(new Rollover(showing, renewed, Map.of("cache-0", having(showing)), late).next(), renewed);
     }
 }

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.topology;
 import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,27 +14,27 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class LeavingHostsTest {
-    private static SetSketch leaving(int... ordinals) {
-        SetSketch set = SetSketch.running(3);
-        set.hosts = new Hosts(
+    private static SetFixture leaving(int... ordinals) {
+        SetFixture set = SetFixture.running(3);
+        set.hosts = new KubernetesNodes(
                 Map.of(),
                 IntStream.of(ordinals)
                         .boxed()
-                        .collect(Collectors.toMap(SetSketch::name, i -> "h" + i + " is cordoned")));
+                        .collect(Collectors.toMap(SetFixture::name, i -> "h" + i + " is cordoned")));
         return set;
     }
 
-    private static Optional<EpochChangeRequest> wish(SetSketch set) {
+    private static Optional<EpochChangeRequest> epochChange(SetFixture set) {
         ClusterView view = set.view();
         return TopologyPlanner.carefulPlan(view, view.observed().nodes().getFirst())
-                .wish();
+                .request();
     }
 
     @Test
-    void a_master_hands_over_to_a_node_whose_host_stays() {
-        SetSketch set = leaving(0, 1);
+    void a_master_switches_over_to_a_kubernetes_node_that_is_not_cordoned() {
+        SetFixture set = leaving(0, 1);
 
-        assertThat(wish(set))
+        assertThat(epochChange(set))
                 .contains(new EpochChangeRequest.Switchover(
                         Optional.empty(), "the host of cache-0 is about to go: h0 is cordoned"));
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
@@ -42,27 +42,27 @@ final class LeavingHostsTest {
 
     @Test
     void a_master_stays_where_no_other_host_is_better() {
-        assertThat(wish(leaving(0, 1, 2))).isEmpty();
-        assertThat(wish(leaving(0, 1).with(2, NodeSketch::silent))).isEmpty();
-        assertThat(wish(leaving(1))).isEmpty();
+        assertThat(epochChange(leaving(0, 1, 2))).isEmpty();
+        assertThat(epochChange(leaving(0, 1).with(2, NodeFixture::silent))).isEmpty();
+        assertThat(epochChange(leaving(1))).isEmpty();
     }
 
     @Test
     void an_updated_master_does_not_hand_back_to_the_node_that_is_replaced_next() {
-        SetSketch set = leaving(0, 1).with(2, node -> node.revision = "older");
-        assertThat(wish(set)).isEmpty();
+        SetFixture set = leaving(0, 1).with(2, node -> node.revision = "older");
+        assertThat(epochChange(set)).isEmpty();
 
         set.with(0, node -> node.revision = "older");
-        assertThat(wish(set)).isPresent();
+        assertThat(epochChange(set)).isPresent();
     }
 
     @Test
     void a_node_is_made_master_by_request_only_where_it_could_stay_so() {
-        SetSketch set = leaving(1);
+        SetFixture set = leaving(1);
         set.switchoverTo = Optional.of("cache-1");
-        assertThat(wish(set)).isEmpty();
+        assertThat(epochChange(set)).isEmpty();
 
         set.hosts = leaving(0, 1, 2).hosts;
-        assertThat(wish(set)).isPresent();
+        assertThat(epochChange(set)).isPresent();
     }
 }

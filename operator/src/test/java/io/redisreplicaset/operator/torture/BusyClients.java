@@ -15,9 +15,9 @@ final class BusyClients {
     static final String UNFINISHED_SCRIPTS = "unfinished-scripts";
 
     /// Far above the set's busy timeout. A script that outlasts it keeps the set from becoming healthy.
-    private static final Duration SCRIPT_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration PAUSE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(2);
     private static final int RETRY_MILLIS = 100;
 
     private static final String ENDLESS_LOOP = "while true do end\n";
@@ -66,7 +66,7 @@ final class BusyClients {
     private void pause(String node, int millis) throws IOException {
         try (NodeConnection connection = set.connectTo(node)) {
             List<String> words = List.of("CLIENT", "PAUSE", String.valueOf(millis), "WRITE");
-            if (connection.call(PAUSE_PATIENCE, words) instanceof RespReply.Failure(String error)) {
+            if (connection.call(PAUSE_TIMEOUT, words) instanceof RespReply.Failure(String error)) {
                 throw new IOException(node + " answered " + error);
             }
         }
@@ -79,7 +79,7 @@ final class BusyClients {
             for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
                 try (NodeConnection connection =
                         event.fault().isWritingScript() ? set.connectToMaster() : set.connectTo(node)) {
-                    connection.call(SCRIPT_PATIENCE, command(event, TimeUnit.NANOSECONDS.toMillis(left)));
+                    connection.call(SCRIPT_TIMEOUT, command(event, TimeUnit.NANOSECONDS.toMillis(left)));
                 } catch (IOException lost) {
                     // A closed connection is retried, as an error reply is.
                 }

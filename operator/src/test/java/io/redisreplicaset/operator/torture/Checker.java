@@ -23,22 +23,22 @@ final class Checker {
     private final List<Operation> history;
     private final List<Notice> notices;
     private final Masterships masterships;
-    private final boolean mayForget;
+    private final boolean mayLoseWrites;
 
-    /// @param mayForget whether a failover may lose acknowledged writes; if so, replies are compared only within
+    /// @param mayLoseWrites whether a failover may lose acknowledged writes; if so, replies are compared only within
     ///     one epoch, and pub/sub messages and keyspace events are not checked
-    Checker(List<Operation> history, List<Notice> notices, Masterships masterships, boolean mayForget) {
+    Checker(List<Operation> history, List<Notice> notices, Masterships masterships, boolean mayLoseWrites) {
         this.history = List.copyOf(history);
         this.notices = List.copyOf(notices);
         this.masterships = masterships;
-        this.mayForget = mayForget;
+        this.mayLoseWrites = mayLoseWrites;
     }
 
     List<Violation> check(Content content) {
         List<Violation> found = new ArrayList<>();
         content.elements()
                 .forEach((home, there) -> found.addAll(ElementCheck.check(home, of(OF_ELEMENTS, home.key), there)));
-        if (!mayForget) {
+        if (!mayLoseWrites) {
             content.elements()
                     .forEach((home, there) ->
                             found.addAll(NoticeCheck.check(home, notices, of(OF_ELEMENTS, home.key), there)));
@@ -55,7 +55,7 @@ final class Checker {
         for (List<Operation> together : inErasAndObjects(OF_QUEUES)) {
             // The final queue proves nothing about an epoch whose writes were partly lost.
             String queue = together.getFirst().object();
-            List<Long> rest = mayForget ? List.of() : content.queues().getOrDefault(queue, List.of());
+            List<Long> rest = mayLoseWrites ? List.of() : content.queues().getOrDefault(queue, List.of());
             found.addAll(QueueCheck.order(together, rest));
         }
         return found;
@@ -96,7 +96,7 @@ final class Checker {
     /// writes, otherwise 0. Empty excludes the operation, such as a read that the current master did not serve.
     private OptionalLong era(Operation operation) {
         OptionalLong epoch = operation.contact().isWithMaster() ? masterships.during(operation) : OptionalLong.empty();
-        boolean isForAll = !mayForget && (epoch.isPresent() || !operation.verb().isRead());
+        boolean isForAll = !mayLoseWrites && (epoch.isPresent() || !operation.verb().isRead());
         return isForAll ? OptionalLong.of(0) : epoch;
     }
 

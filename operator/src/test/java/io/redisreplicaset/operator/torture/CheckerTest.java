@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.torture;
 
-import static io.redisreplicaset.operator.torture.HandMadeHistory.counter;
-import static io.redisreplicaset.operator.torture.HandMadeHistory.elements;
-import static io.redisreplicaset.operator.torture.HandMadeHistory.list;
-import static io.redisreplicaset.operator.torture.HandMadeHistory.queue;
-import static io.redisreplicaset.operator.torture.HandMadeHistory.register;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.counter;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.elements;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.list;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.queue;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.register;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.torture.Content.Element;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Feeds the checker a history for each kind of violation, to prove that it can fail.
 final class CheckerTest {
-    private final HandMadeHistory history = new HandMadeHistory();
+    private final HistoryBuilder history = new HistoryBuilder();
 
     // ------------------------------------------------------------------ single elements
 
@@ -84,8 +84,8 @@ final class CheckerTest {
     // ------------------------------------------------------------------ elements of sets, sorted sets and hashes
 
     @ParameterizedTest
-    @EnumSource(Home.class)
-    void every_home_of_elements_may_lose_and_revive_nothing(Home home) {
+    @EnumSource(ElementContainer.class)
+    void lost_and_resurrected_elements_are_found_in_every_container(ElementContainer home) {
         history.in(home)
                 .ok(Verb.ADD, 1, 0)
                 .ok(Verb.ADD, 2, 0)
@@ -104,22 +104,22 @@ final class CheckerTest {
 
     @Test
     void an_element_that_nobody_added_is_resurrected() {
-        assertKinds(history.checkedAgainst(elements(Home.SET, Element.of(5)))).containsExactly(Kind.RESURRECTED);
+        assertKinds(history.checkedAgainst(elements(ElementContainer.SET, Element.of(5)))).containsExactly(Kind.RESURRECTED);
     }
 
     @Test
     void a_field_with_the_value_of_another_has_lost_its_own() {
-        history.in(Home.HASH).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
+        history.in(ElementContainer.HASH).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
 
-        assertKinds(history.checkedAgainst(elements(Home.HASH, Element.of(1), new Element(2, 1))))
+        assertKinds(history.checkedAgainst(elements(ElementContainer.HASH, Element.of(1), new Element(2, 1))))
                 .containsExactly(Kind.LOST);
     }
 
     @Test
     void a_member_behind_one_with_a_higher_score_is_reordered() {
-        history.in(Home.SORTED_SET).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
+        history.in(ElementContainer.SORTED_SET).ok(Verb.ADD, 1, 0).ok(Verb.ADD, 2, 0);
 
-        assertKinds(history.checkedAgainst(elements(Home.SORTED_SET, Element.of(2), Element.of(1))))
+        assertKinds(history.checkedAgainst(elements(ElementContainer.SORTED_SET, Element.of(2), Element.of(1))))
                 .containsExactly(Kind.REORDERED);
     }
 
@@ -220,7 +220,7 @@ final class CheckerTest {
     }
 
     @Test
-    void where_a_failover_may_cost_writes_what_is_left_tells_no_order() {
+    void in_async_mode_the_final_queue_proves_no_order() {
         history.ok(Verb.PUSH, 1, 1).ok(Verb.PUSH, 2, 2).unknown(Verb.POP, 0, 0).ok(Verb.POP, 0, 2);
 
         assertKinds(history.checkedAgainst(queue(1L, 2L))).containsExactly(Kind.RESURRECTED, Kind.REORDERED);
@@ -307,7 +307,7 @@ final class CheckerTest {
     // ------------------------------------------------------------------ counters
 
     @Test
-    void a_counter_may_hold_what_nobody_was_told() {
+    void a_counter_may_include_unacknowledged_increments() {
         history.ok(Verb.COUNT, 0, 1).unknown(Verb.COUNT, 0, 0);
 
         assertThat(history.checkedAgainst(counter(2))).isEmpty();

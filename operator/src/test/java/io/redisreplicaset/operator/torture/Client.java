@@ -14,7 +14,7 @@ final class Client {
     private static final int PAUSE_AFTER_FAILURE_MILLIS = 20;
 
     /// How a client chooses its data node.
-    enum Way {
+    enum Routing {
         /// Connects through the master's port or Service.
         FRONT,
         /// Connects directly to the current master, and keeps the connection even if that node's role changes.
@@ -24,8 +24,8 @@ final class Client {
     }
 
     private final int number;
-    private final Way way;
-    private final String home;
+    private final Routing routing;
+    private final String fixedNode;
     private final SetAccess system;
     private final Masterships masterships;
     private final Work work;
@@ -36,17 +36,17 @@ final class Client {
     private volatile boolean ends;
     private @Nullable RuntimeException crash;
     private @Nullable NodeConnection connection;
-    private Contact contact;
+    private ConnectionInfo contact;
 
-    Client(int number, Way way, SetAccess system, Masterships masterships, SplittableRandom random, int pauseMicros) {
+    Client(int number, Routing routing, SetAccess system, Masterships masterships, SplittableRandom random, int pauseMicros) {
         this.number = number;
-        this.way = way;
-        this.home = system.nodes().get(number % system.nodes().size());
+        this.routing = routing;
+        this.fixedNode = system.nodes().get(number % system.nodes().size());
         this.system = system;
         this.masterships = masterships;
         this.work = new Work(number, random);
         this.pauseMicros = pauseMicros;
-        this.contact = new Contact(number, "", 0, false, false);
+        this.contact = new ConnectionInfo(number, "", 0, false, false);
         this.thread = Thread.ofVirtual().name("client-" + number).unstarted(this::run);
     }
 
@@ -97,7 +97,7 @@ final class Client {
             // A late reply would be mistaken for the reply to the next command.
             case UNKNOWN -> disconnect();
             case FAILED -> {
-                if (way != Way.ONE_NODE && !done.verb().canComeToNothing()) {
+                if (routing != Routing.ONE_NODE && !done.verb().canFailOnHealthyMaster()) {
                     disconnect();
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_AFTER_FAILURE_MILLIS);
@@ -107,13 +107,13 @@ final class Client {
 
     private boolean connect() {
         try {
-            connection = switch (way) {
+            connection = switch (routing) {
                 case FRONT -> system.connectToMaster();
                 case OLD_CONNECTION ->
-                    system.connectTo(system.look()
+                    system.connectTo(system.sampleMaster()
                             .orElseThrow(() -> new IOException("no master yet"))
                             .master());
-                case ONE_NODE -> system.connectTo(home);
+                case ONE_NODE -> system.connectTo(fixedNode);
             };
         } catch (IOException refused) {
             return false;
@@ -124,9 +124,9 @@ final class Client {
     /// Asks which data node answers on the connection, and disconnects if none does.
     private boolean identify() {
         try {
-            SetAccess.Answerer answerer = system.whoAnswers(Objects.requireNonNull(connection));
-            boolean isThroughFront = way == Way.FRONT;
-            contact = new Contact(
+            SetAccess.NodeIdentity answerer = system.identifyNode(Objects.requireNonNull(connection));
+            boolean isThroughFront = routing == Routing.FRONT;
+            contact = new ConnectionInfo(
                     number, answerer.node(), answerer.epoch(), isThroughFront, isThroughFront || answerer.isMaster());
             return true;
         } catch (IOException silent) {

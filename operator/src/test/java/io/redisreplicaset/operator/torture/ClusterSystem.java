@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.ResourceNotFoundException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,22 +26,22 @@ final class ClusterSystem implements SystemUnderTest {
     private static final String NAMESPACE = "default";
     private static final String OPERATOR_NAMESPACE = "redisreplicaset-system";
     private static final int PORT = 6379;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// How long the status may be stale after a spec change, although the operator is notified immediately.
-    private static final Duration SETTLED = Duration.ofSeconds(1);
+    private static final Duration STATUS_DELAY = Duration.ofSeconds(1);
 
     private final KubernetesClient client = new KubernetesClientBuilder().build();
     private final Path file;
     private final Recoveries recoveries = new Recoveries();
     private final BusyClients busy = new BusyClients(this);
-    private WantedSet wanted;
+    private SetManifest wanted;
     private volatile long changed = System.nanoTime();
     private volatile Optional<String> password = Optional.empty();
 
     ClusterSystem(String name, Path directory, Mode mode) throws IOException {
         file = Files.createDirectories(directory).resolve("set.yaml");
-        wanted = WantedSet.first(name, mode, true);
+        wanted = SetManifest.first(name, mode, true);
     }
 
     @Override
@@ -65,7 +65,7 @@ final class ClusterSystem implements SystemUnderTest {
         client.close();
     }
 
-    private synchronized void apply(UnaryOperator<WantedSet> change) throws IOException {
+    private synchronized void apply(UnaryOperator<SetManifest> change) throws IOException {
         wanted = change.apply(wanted);
         changed = System.nanoTime();
         Files.writeString(file, wanted.text());
@@ -81,7 +81,7 @@ final class ClusterSystem implements SystemUnderTest {
 
     @Override
     public NodeConnection connectToMaster() throws IOException {
-        return connect(asked(() -> client.services()
+        return connect(callApi(() -> client.services()
                 .inNamespace(NAMESPACE)
                 .withName(wanted.name())
                 .require()
@@ -91,7 +91,7 @@ final class ClusterSystem implements SystemUnderTest {
 
     @Override
     public NodeConnection connectTo(String node) throws IOException {
-        return connect(asked(() -> client.pods()
+        return connect(callApi(() -> client.pods()
                 .inNamespace(NAMESPACE)
                 .withName(node)
                 .require()
@@ -101,7 +101,7 @@ final class ClusterSystem implements SystemUnderTest {
 
     private NodeConnection connect(String host) throws IOException {
         if (password.isEmpty()) {
-            password = Optional.of(asked(() -> new String(
+            password = Optional.of(callApi(() -> new String(
                     Base64.getDecoder()
                             .decode(client.secrets()
                                     .inNamespace(NAMESPACE)
@@ -111,21 +111,21 @@ final class ClusterSystem implements SystemUnderTest {
                                     .get("password")),
                     StandardCharsets.UTF_8)));
         }
-        NodeConnection connection = NodeConnection.open(host, PORT, Optional.empty(), PATIENCE);
+        NodeConnection connection = NodeConnection.open(host, PORT, Optional.empty(), TIMEOUT);
         // Authenticate as an application: the internal login of nodes and operators does not work through a Service.
-        if (connection.call(PATIENCE, List.of("AUTH", password.get())) instanceof RespReply.Failure(String refused)) {
+        if (connection.call(TIMEOUT, List.of("AUTH", password.get())) instanceof RespReply.Failure(String refused)) {
             connection.close();
             throw new IOException(host + " refuses the applications' password: " + refused);
         }
         return connection;
     }
 
-    private interface Question {
+    private interface ApiCall {
         String ask();
     }
 
     /// Converts a failed API request into an `IOException`, because an API server outage is an injected fault.
-    private static String asked(Question question) throws IOException {
+    private static String callApi(ApiCall question) throws IOException {
         try {
             return String.valueOf(question.ask());
         } catch (KubernetesClientException
@@ -137,15 +137,15 @@ final class ClusterSystem implements SystemUnderTest {
     }
 
     @Override
-    public Answerer whoAnswers(NodeConnection connection) throws IOException {
+    public NodeIdentity identifyNode(NodeConnection connection) throws IOException {
         return Info.of(connection, "replicaset").answerer();
     }
 
     // ------------------------------------------------------------------ status
 
-    private Optional<Picture> picture() {
+    private Optional<StatusView> readStatus() {
         try {
-            return Optional.of(Picture.parse(asked(() -> client.getKubernetesSerialization()
+            return Optional.of(StatusView.parse(callApi(() -> client.getKubernetesSerialization()
                     .asJson(client.resources(RedisReplicaSet.class)
                             .inNamespace(NAMESPACE)
                             .withName(wanted.name())
@@ -156,25 +156,25 @@ final class ClusterSystem implements SystemUnderTest {
     }
 
     @Override
-    public Optional<Look> look() {
-        return picture().flatMap(Picture::look);
+    public Optional<MasterSample> sampleMaster() {
+        return readStatus().flatMap(StatusView::sampleMaster);
     }
 
     @Override
     public List<String> recovering() {
-        return recoveries.missedIn(picture(), nodes());
+        return recoveries.missedIn(readStatus(), nodes());
     }
 
     @Override
-    public boolean isWhole() {
-        return System.nanoTime() - changed > SETTLED.toNanos()
+    public boolean isHealthy() {
+        return System.nanoTime() - changed > STATUS_DELAY.toNanos()
                 && recovering().isEmpty()
-                && picture().filter(shown -> shown.isWhole(nodes())).isPresent();
+                && readStatus().filter(shown -> shown.isHealthy(nodes())).isPresent();
     }
 
     @Override
-    public boolean giveUpWhatIsMissing() throws IOException {
-        OptionalLong epoch = picture().map(Picture::wayOut).orElse(OptionalLong.empty());
+    public boolean approveDataLoss() throws IOException {
+        OptionalLong epoch = readStatus().map(StatusView::dataLossEpoch).orElse(OptionalLong.empty());
         if (epoch.isPresent()) {
             apply(before -> before.withAllowedLoss(epoch.getAsLong()));
         }
@@ -182,26 +182,26 @@ final class ClusterSystem implements SystemUnderTest {
     }
 
     @Override
-    public String lastWords() {
-        return picture().map(Picture::words).orElse("nobody knows it") + "; see kubectl describe rrs " + wanted.name();
+    public String describeStatus() {
+        return readStatus().map(StatusView::describe).orElse("nobody knows it") + "; see kubectl describe rrs " + wanted.name();
     }
 
     // ------------------------------------------------------------------ fault injection
 
     @Override
-    public boolean bears(Fault fault) {
-        return Tormented.CLUSTER.faults().contains(fault);
+    public boolean supports(Fault fault) {
+        return SystemKind.CLUSTER.faults().contains(fault);
     }
 
     @Override
     public void begin(Event event, List<String> nodes) throws IOException {
         switch (event.fault()) {
             case KILL -> {
-                recoveries.expect(nodes, picture());
+                recoveries.expect(nodes, readStatus());
                 signal("KILL", nodes);
             }
             case DELETE -> {
-                recoveries.expect(nodes, picture());
+                recoveries.expect(nodes, readStatus());
                 for (String node : nodes) {
                     Shell.run("kubectl", "--namespace", NAMESPACE, "delete", "pod", node, "--wait=false");
                 }

@@ -14,7 +14,7 @@ import java.util.Set;
 /// @param registers the element in each register; 0 if it was never set
 /// @param counters the value of each [Counter], and of [BusyClients#UNFINISHED_SCRIPTS]
 record Content(
-        Map<Home, List<Element>> elements,
+        Map<ElementContainer, List<Element>> elements,
         Map<String, List<Long>> lists,
         Map<String, List<Long>> queues,
         Map<String, Long> registers,

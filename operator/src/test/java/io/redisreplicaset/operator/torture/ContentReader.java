@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /// Reads all workload data from one node, in batches that keep the replies small.
 final class ContentReader {
-    private static final int AT_ONCE = 1_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int BATCH_SIZE = 1_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final NodeConnection connection;
 
@@ -25,12 +25,12 @@ final class ContentReader {
 
     /// @param keys all elements that clients tried to add as individual keys
     Content read(List<Long> keys) throws IOException {
-        Map<Home, List<Element>> elements = Map.of(
-                Home.KEYS, keys(keys),
-                Home.SET, scan("SSCAN", Home.SET.key, 1),
-                Home.SORTED_SET, inOrderOfScores(),
-                Home.HASH, scan("HSCAN", Home.HASH.key, 2),
-                Home.ANNOUNCED, scan("SSCAN", Home.ANNOUNCED.key, 1));
+        Map<ElementContainer, List<Element>> elements = Map.of(
+                ElementContainer.KEYS, keys(keys),
+                ElementContainer.SET, scan("SSCAN", ElementContainer.SET.key, 1),
+                ElementContainer.SORTED_SET, inOrderOfScores(),
+                ElementContainer.HASH, scan("HSCAN", ElementContainer.HASH.key, 2),
+                ElementContainer.ANNOUNCED, scan("SSCAN", ElementContainer.ANNOUNCED.key, 1));
         Map<String, List<Long>> lists = new HashMap<>();
         for (GrowingList list : GrowingList.values()) {
             lists.put(list.key, list(list));
@@ -41,13 +41,13 @@ final class ContentReader {
         }
         Map<String, Long> registers = new HashMap<>();
         for (String register : Work.REGISTERS) {
-            registers.put(register, number(ask(List.of("GET", register))));
+            registers.put(register, number(execute(List.of("GET", register))));
         }
         Map<String, Long> counters = new HashMap<>();
         for (Counter counter : Counter.values()) {
-            counters.put(counter.object, number(ask(counter.reading())));
+            counters.put(counter.object, number(execute(counter.reading())));
         }
-        counters.put(BusyClients.UNFINISHED_SCRIPTS, number(ask(List.of("GET", BusyClients.UNFINISHED_SCRIPTS))));
+        counters.put(BusyClients.UNFINISHED_SCRIPTS, number(execute(List.of("GET", BusyClients.UNFINISHED_SCRIPTS))));
         return new Content(elements, lists, queues, registers, counters);
     }
 
@@ -55,11 +55,11 @@ final class ContentReader {
 
     private List<Element> keys(List<Long> asked) throws IOException {
         Map<Long, Long> there = new TreeMap<>();
-        for (int from = 0; from < asked.size(); from += AT_ONCE) {
-            List<Long> part = asked.subList(from, Math.min(asked.size(), from + AT_ONCE));
-            Stream<String> words = part.stream().map(element -> Home.KEYS.key + element);
+        for (int from = 0; from < asked.size(); from += BATCH_SIZE) {
+            List<Long> part = asked.subList(from, Math.min(asked.size(), from + BATCH_SIZE));
+            Stream<String> words = part.stream().map(element -> ElementContainer.KEYS.key + element);
             List<Long> values =
-                    numbers(ask(Stream.concat(Stream.of("MGET"), words).toList()));
+                    numbers(execute(Stream.concat(Stream.of("MGET"), words).toList()));
             for (int i = 0; i < part.size(); i++) {
                 if (values.get(i) != 0) {
                     there.put(part.get(i), values.get(i));
@@ -76,7 +76,7 @@ final class ContentReader {
         Map<Long, Long> there = new TreeMap<>();
         String cursor = "0";
         do {
-            List<RespReply> reply = sequence(ask(List.of(command, key, cursor, "COUNT", String.valueOf(AT_ONCE))));
+            List<RespReply> reply = sequence(execute(List.of(command, key, cursor, "COUNT", String.valueOf(BATCH_SIZE))));
             cursor = text(reply.getFirst());
             List<RespReply> words = sequence(reply.getLast());
             for (int at = 0; at < words.size(); at += width) {
@@ -99,14 +99,14 @@ final class ContentReader {
         int from = 0;
         List<RespReply> words;
         do {
-            String last = String.valueOf(from + AT_ONCE - 1);
-            words = sequence(ask(List.of("ZRANGE", Home.SORTED_SET.key, String.valueOf(from), last, "WITHSCORES")));
+            String last = String.valueOf(from + BATCH_SIZE - 1);
+            words = sequence(execute(List.of("ZRANGE", ElementContainer.SORTED_SET.key, String.valueOf(from), last, "WITHSCORES")));
             for (int at = 0; at < words.size(); at += 2) {
                 if (!text(words.get(at)).equals(Counter.NAME)) {
                     elements.add(new Element(number(words.get(at)), number(words.get(at + 1))));
                 }
             }
-            from += AT_ONCE;
+            from += BATCH_SIZE;
         } while (!words.isEmpty());
         return elements;
     }
@@ -117,7 +117,7 @@ final class ContentReader {
         List<Long> elements = new ArrayList<>();
         List<Long> part;
         do {
-            part = switch (ask(list.reading(elements.size(), AT_ONCE))) {
+            part = switch (execute(list.reading(elements.size(), BATCH_SIZE))) {
                 case RespReply.Bulk(String text) -> GrowingList.split(text);
                 case RespReply reply -> numbers(reply);
             };
@@ -131,7 +131,7 @@ final class ContentReader {
         List<Long> part;
         do {
             String first = String.valueOf(elements.size());
-            part = numbers(ask(List.of("LRANGE", key, first, String.valueOf(elements.size() + AT_ONCE - 1))));
+            part = numbers(execute(List.of("LRANGE", key, first, String.valueOf(elements.size() + BATCH_SIZE - 1))));
             elements.addAll(part);
         } while (!part.isEmpty());
         return elements;
@@ -166,8 +166,8 @@ final class ContentReader {
         throw new IOException("wanted an array, got " + reply);
     }
 
-    private RespReply ask(List<String> words) throws IOException {
-        RespReply reply = connection.call(PATIENCE, words);
+    private RespReply execute(List<String> words) throws IOException {
+        RespReply reply = connection.call(TIMEOUT, words);
         if (reply instanceof RespReply.Failure(String error)) {
             throw new IOException(words.getFirst() + " was refused: " + error);
         }

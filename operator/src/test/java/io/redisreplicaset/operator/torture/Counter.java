@@ -24,16 +24,16 @@ enum Counter {
     List<String> increasing() {
         return switch (this) {
             case KEY -> List.of("INCR", object);
-            case HASH_FIELD -> List.of("HINCRBY", Home.HASH.key, NAME, "1");
-            case SCORE -> List.of("ZINCRBY", Home.SORTED_SET.key, "1", NAME);
+            case HASH_FIELD -> List.of("HINCRBY", ElementContainer.HASH.key, NAME, "1");
+            case SCORE -> List.of("ZINCRBY", ElementContainer.SORTED_SET.key, "1", NAME);
         };
     }
 
     List<String> reading() {
         return switch (this) {
             case KEY -> List.of("GET", object);
-            case HASH_FIELD -> List.of("HGET", Home.HASH.key, NAME);
-            case SCORE -> List.of("ZSCORE", Home.SORTED_SET.key, NAME);
+            case HASH_FIELD -> List.of("HGET", ElementContainer.HASH.key, NAME);
+            case SCORE -> List.of("ZSCORE", ElementContainer.SORTED_SET.key, NAME);
         };
     }
 }

@@ -19,7 +19,7 @@ final class DataCheck {
         this.set = set;
         this.keys = history.stream()
                 .filter(operation ->
-                        operation.verb() == Verb.ADD && operation.object().equals(Home.KEYS.key))
+                        operation.verb() == Verb.ADD && operation.object().equals(ElementContainer.KEYS.key))
                 .map(Operation::element)
                 .toList();
     }

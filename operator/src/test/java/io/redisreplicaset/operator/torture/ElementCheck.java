@@ -17,7 +17,7 @@ final class ElementCheck {
 
     /// @param operations the operations on this container's elements
     /// @param there the container's final elements
-    static List<Violation> check(Home home, List<Operation> operations, List<Element> there) {
+    static List<Violation> check(ElementContainer home, List<Operation> operations, List<Element> there) {
         List<Violation> found = new ArrayList<>();
         Map<Long, Operation> additions = byElement(operations, Verb.ADD);
         Map<Long, Operation> removals = byElement(operations, Verb.REMOVE);
@@ -30,7 +30,7 @@ final class ElementCheck {
                         Kind.RESURRECTED, "nobody ever added element " + element.number() + " to " + home));
             }
         }
-        if (home == Home.SORTED_SET) {
+        if (home == ElementContainer.SORTED_SET) {
             found.addAll(order(additions, there));
         }
         return found;
@@ -58,7 +58,7 @@ final class ElementCheck {
     /// @param removed the removal, whose reply value is the number of elements removed
     private static void judgeRemoved(Operation added, Operation removed, boolean isThere, List<Violation> found) {
         boolean wasAnswered = removed.outcome() == Outcome.OK;
-        if (wasAnswered && removed.place() == 0) {
+        if (wasAnswered && removed.replyValue() == 0) {
             found.add(Violation.of(Kind.LOST, added, "it was acknowledged, and was gone before it was removed"));
         } else if (isThere && wasAnswered) {
             found.add(Violation.of(Kind.RESURRECTED, removed, "it was removed, and it is there again"));

@@ -13,9 +13,9 @@ final class Explanation {
 
     private final long start;
     private final Masterships masterships;
-    private final List<Strike> strikes;
+    private final List<InjectedFault> strikes;
 
-    Explanation(List<Operation> history, Masterships masterships, List<Strike> strikes) {
+    Explanation(List<Operation> history, Masterships masterships, List<InjectedFault> strikes) {
         this.start = history.stream().mapToLong(Operation::began).min().orElse(0);
         this.masterships = masterships;
         this.strikes = strikes;
@@ -43,7 +43,7 @@ final class Explanation {
     }
 
     private String words(Operation operation) {
-        Contact contact = operation.contact();
+        ConnectionInfo contact = operation.contact();
         return String.format(
                 Locale.ROOT,
                 "%s %s of %s by client %d, %s, from %s to %s s, answered by %s%s in %s%s",
@@ -55,7 +55,7 @@ final class Explanation {
                 seconds(operation.began()),
                 seconds(operation.ended()),
                 contact.node(),
-                contact.isThroughFront() ? " through the master's port" : "",
+                contact.isViaMasterEndpoint() ? " through the master's port" : "",
                 masterships.describe(operation.ended()),
                 meanwhile(operation));
     }
@@ -68,7 +68,7 @@ final class Explanation {
     private String meanwhile(Operation operation) {
         return strikes.stream()
                 .filter(strike -> strike.began() <= operation.ended())
-                .max(Comparator.comparingLong(Strike::began))
+                .max(Comparator.comparingLong(InjectedFault::began))
                 .map(strike ->
                         ", after '" + strike.event() + "' had hit " + strike.nodes() + " at " + seconds(strike.began()))
                 .orElse("");

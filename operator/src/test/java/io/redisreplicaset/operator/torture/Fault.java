@@ -5,49 +5,49 @@ import java.util.Locale;
 /// The faults and planned changes that a schedule can apply to a set.
 enum Fault {
     /// kill -9.
-    KILL(Need.NOTHING, false),
+    KILL(Capability.NOTHING, false),
     /// SIGSTOP, then SIGCONT when the fault ends.
-    FREEZE(Need.NOTHING, true),
+    FREEZE(Capability.NOTHING, true),
     /// Deletes the pod, which is then recreated.
-    DELETE(Need.CLUSTER, false),
+    DELETE(Capability.CLUSTER, false),
     /// Partitions the node from its peers and the coordinator. Clients still reach it.
-    CUT_OFF(Need.LINKS, true),
+    CUT_OFF(Capability.LINKS, true),
     /// A one-way partition that drops packets from the node to its peers and the coordinator.
-    CUT_OUTWARD(Need.LINKS, true),
+    CUT_OUTWARD(Capability.LINKS, true),
     /// A one-way partition that drops packets from the peers and the coordinator to the node.
-    CUT_INWARD(Need.LINKS, true),
+    CUT_INWARD(Capability.LINKS, true),
     /// Partitions the node from the coordinator only.
-    CUT_FROM_COORDINATOR(Need.LINKS, true),
-    DISK_FULL(Need.DISKS, true),
-    DISK_READ_ONLY(Need.DISKS, true),
+    CUT_FROM_COORDINATOR(Capability.LINKS, true),
+    DISK_FULL(Capability.DISKS, true),
+    DISK_READ_ONLY(Capability.DISKS, true),
     /// Blocks disk writes and fsync for most of the fault's duration.
-    DISK_SLOW(Need.DISKS, true),
+    DISK_SLOW(Capability.DISKS, true),
     /// kill -9 of the coordinator, which is restarted when the fault ends.
-    KILL_COORDINATOR(Need.NOTHING, true),
-    FREEZE_COORDINATOR(Need.NOTHING, true),
+    KILL_COORDINATOR(Capability.NOTHING, true),
+    FREEZE_COORDINATOR(Capability.NOTHING, true),
     /// SIGSTOP to the API server, then SIGCONT when the fault ends.
-    FREEZE_API(Need.CLUSTER, true),
+    FREEZE_API(Capability.CLUSTER, true),
     /// Changes the configuration, which causes a rolling update.
-    ROLL_OUT(Need.NOTHING, false),
+    ROLL_OUT(Capability.NOTHING, false),
     /// Scales up by two nodes, and back down when the fault ends.
-    SCALE(Need.NOTHING, true),
+    SCALE(Capability.NOTHING, true),
     /// Changes the topology from Star to Chain, and back when the fault ends.
-    CHAIN(Need.NOTHING, true),
+    CHAIN(Capability.NOTHING, true),
     /// Requests a switchover to the target node.
-    SWITCH_OVER(Need.NOTHING, false),
+    SWITCH_OVER(Capability.NOTHING, false),
     /// A script that only reads, and runs for as long as the fault lasts.
-    LONG_SCRIPT(Need.NOTHING, true),
+    LONG_SCRIPT(Capability.NOTHING, true),
     /// A script on the master that runs for as long as the fault lasts, and writes at its start and end.
-    LONG_WRITING_SCRIPT(Need.NOTHING, true),
+    LONG_WRITING_SCRIPT(Capability.NOTHING, true),
     /// A script that only reads and never returns. Its client retries it for as long as the fault lasts.
-    ENDLESS_SCRIPT(Need.NOTHING, true),
+    ENDLESS_SCRIPT(Capability.NOTHING, true),
     /// A script that writes and then never returns. Its client retries it on each new master.
-    ENDLESS_WRITING_SCRIPT(Need.NOTHING, true),
+    ENDLESS_WRITING_SCRIPT(Capability.NOTHING, true),
     /// `CLIENT PAUSE … WRITE` on a replica: it answers, and does not apply the replication stream.
-    STALL(Need.NOTHING, true);
+    STALL(Capability.NOTHING, true);
 
     /// A capability that a fault requires and that not every machine has.
-    enum Need {
+    enum Capability {
         NOTHING(""),
         LINKS("links cut"),
         DISKS("disks full, read-only and slow"),
@@ -55,7 +55,7 @@ enum Fault {
 
         private final String words;
 
-        Need(String words) {
+        Capability(String words) {
             this.words = words;
         }
 
@@ -64,15 +64,15 @@ enum Fault {
         }
     }
 
-    private final Need need;
+    private final Capability need;
     private final boolean lasts;
 
-    Fault(Need need, boolean lasts) {
+    Fault(Capability need, boolean lasts) {
         this.need = need;
         this.lasts = lasts;
     }
 
-    Need need() {
+    Capability need() {
         return need;
     }
 

@@ -22,7 +22,7 @@ final class GrowthCheck {
         for (Operation operation : byBegin) {
             while (byEnd.get(ended).ended() < operation.began()) {
                 Operation before = byEnd.get(ended++);
-                max = max == null || before.place() > max.place() ? before : max;
+                max = max == null || before.replyValue() > max.replyValue() ? before : max;
             }
             if (max != null) {
                 judge(operation, max, found);
@@ -33,17 +33,17 @@ final class GrowthCheck {
 
     /// @param max the operation with the highest reply among those that ended before `operation` began
     private static void judge(Operation operation, Operation max, List<Violation> found) {
-        if (operation.verb().isRead() && operation.place() < max.place()) {
+        if (operation.verb().isRead() && operation.replyValue() < max.replyValue()) {
             found.add(Violation.of(
                     max.verb().isRead() ? Kind.TAKEN_BACK : Kind.STALE,
                     operation,
-                    "it read " + operation.place() + " of " + operation.object() + ", and " + max.place()
+                    "it read " + operation.replyValue() + " of " + operation.object() + ", and " + max.replyValue()
                             + " had been answered " + (operation.began() - max.ended()) / 1_000 + " us before"));
-        } else if (!operation.verb().isRead() && operation.place() <= max.place()) {
+        } else if (!operation.verb().isRead() && operation.replyValue() <= max.replyValue()) {
             found.add(Violation.of(
                     max.verb().isRead() ? Kind.TAKEN_BACK : Kind.REORDERED,
                     operation,
-                    "its reply said " + operation.place() + " of " + operation.object() + ", and " + max.place()
+                    "its reply said " + operation.replyValue() + " of " + operation.object() + ", and " + max.replyValue()
                             + " had been answered before it began"));
         }
     }

@@ -2,17 +2,17 @@ package io.redisreplicaset.operator.torture;
 
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.torture.SetAccess.Answerer;
+import io.redisreplicaset.operator.torture.SetAccess.NodeIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
 /// One section of an INFO reply.
 record Info(String lines) {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     static Info of(NodeConnection connection, String section) throws IOException {
-        RespReply reply = connection.call(PATIENCE, List.of("INFO", section));
+        RespReply reply = connection.call(TIMEOUT, List.of("INFO", section));
         if (reply instanceof RespReply.Bulk(String lines)) {
             return new Info(lines);
         }
@@ -20,9 +20,9 @@ record Info(String lines) {
     }
 
     /// Parses the node's name, role and epoch from the `replicaset` section.
-    Answerer answerer() {
+    NodeIdentity answerer() {
         String epoch = value("epoch");
-        return new Answerer(
+        return new NodeIdentity(
                 value("node_name"), value("set_role").equals("master"), epoch.isEmpty() ? 0 : Long.parseLong(epoch));
     }
 

@@ -45,11 +45,11 @@ final class ListCheck {
     private static void judge(Operation append, int place, List<Violation> found) {
         if (append.outcome() == Outcome.FAILED) {
             found.add(Violation.of(Kind.RESURRECTED, append, "it was refused, and it is in the list"));
-        } else if (append.outcome() == Outcome.OK && append.place() != place) {
+        } else if (append.outcome() == Outcome.OK && append.replyValue() != place) {
             found.add(Violation.of(
                     Kind.REORDERED,
                     append,
-                    "the reply made it number " + append.place() + " of the list, and it is number " + place));
+                    "the reply made it number " + append.replyValue() + " of the list, and it is number " + place));
         }
     }
 }

@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.torture;
 
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.torture.Fault.Need;
+import io.redisreplicaset.operator.torture.Fault.Capability;
 import io.redisreplicaset.operator.torture.Links.Cut;
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,10 +29,10 @@ final class LocalSystem implements SystemUnderTest {
     private static final int ADMIN_PORTS = 110;
     private static final int GROUPS = 20_000;
     private static final int GROUPS_A_LANE = 16;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// The time for a spec change to take effect. The file is polled every 250 ms and applied on the second poll.
-    private static final Duration SETTLED = Duration.ofSeconds(1);
+    private static final Duration STATUS_DELAY = Duration.ofSeconds(1);
 
     private final Sandbox sandbox;
     private final Path directory;
@@ -44,7 +44,7 @@ final class LocalSystem implements SystemUnderTest {
     private final Map<String, NodeDisk> disks = new HashMap<>();
     private final Recoveries recoveries = new Recoveries();
     private final BusyClients busy = new BusyClients(this);
-    private WantedSet wanted;
+    private SetManifest wanted;
     private volatile long changed = System.nanoTime();
 
     /// @param directory an empty directory, in which the logs remain afterwards
@@ -53,12 +53,12 @@ final class LocalSystem implements SystemUnderTest {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         port = sandbox.portsOf(lane);
         firstGroup = GROUPS + lane * GROUPS_A_LANE;
-        wanted = WantedSet.first(SET, mode, false);
+        wanted = SetManifest.first(SET, mode, false);
         pids = new NodePids(Files.createDirectories(this.directory.resolve("pids")));
         links = new Links(
                 "torture" + lane,
                 firstGroup,
-                IntStream.range(0, WantedSet.MAX_REPLICAS)
+                IntStream.range(0, SetManifest.MAX_REPLICAS)
                         .mapToObj(ordinal -> List.of(port + NODE_PORTS + ordinal, port + ADMIN_PORTS + ordinal))
                         .toList());
         coordinator = new LocalCoordinator(LocalCoordinator.quiet(command(), log()));
@@ -66,7 +66,7 @@ final class LocalSystem implements SystemUnderTest {
 
     private ProcessBuilder command() {
         List<String> words = new ArrayList<>();
-        if (sandbox.offers().contains(Need.LINKS)) {
+        if (sandbox.offers().contains(Capability.LINKS)) {
             words.addAll(List.of("setpriv", "--regid", String.valueOf(firstGroup), "--clear-groups"));
         }
         words.addAll(List.of(
@@ -84,8 +84,8 @@ final class LocalSystem implements SystemUnderTest {
         Map<String, String> environment = command.environment();
         // The nodes run for only seconds, so startup time matters more than peak performance.
         environment.put("RRS_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx192m");
-        environment.put("RRS_TORTURE_PIDS", pids.folder().toString());
-        if (sandbox.offers().contains(Need.LINKS)) {
+        environment.put("RRS_TORTURE_PIDS", pids.directory().toString());
+        if (sandbox.offers().contains(Capability.LINKS)) {
             environment.put("RRS_TORTURE_GROUP", String.valueOf(firstGroup + 1));
         }
         return command;
@@ -104,11 +104,11 @@ final class LocalSystem implements SystemUnderTest {
     @Override
     public void start() throws IOException {
         Files.writeString(specFile(), wanted.text());
-        if (sandbox.offers().contains(Need.LINKS)) {
+        if (sandbox.offers().contains(Capability.LINKS)) {
             links.open();
         }
-        if (sandbox.offers().contains(Need.DISKS)) {
-            for (int ordinal = 0; ordinal < WantedSet.MAX_REPLICAS; ordinal++) {
+        if (sandbox.offers().contains(Capability.DISKS)) {
+            for (int ordinal = 0; ordinal < SetManifest.MAX_REPLICAS; ordinal++) {
                 String node = name(ordinal);
                 disks.put(
                         node,
@@ -124,7 +124,7 @@ final class LocalSystem implements SystemUnderTest {
     public void close() {
         coordinator.kill();
         try {
-            for (int ordinal = 0; ordinal < WantedSet.MAX_REPLICAS; ordinal++) {
+            for (int ordinal = 0; ordinal < SetManifest.MAX_REPLICAS; ordinal++) {
                 Optional<ProcessHandle> node = pids.of(name(ordinal));
                 node.ifPresent(process -> {
                     process.destroyForcibly();
@@ -134,7 +134,7 @@ final class LocalSystem implements SystemUnderTest {
             for (NodeDisk disk : disks.values()) {
                 disk.unmount();
             }
-            if (sandbox.offers().contains(Need.LINKS)) {
+            if (sandbox.offers().contains(Capability.LINKS)) {
                 links.close();
             }
         } catch (IOException left) {
@@ -168,42 +168,42 @@ final class LocalSystem implements SystemUnderTest {
     }
 
     private static NodeConnection connect(int port) throws IOException {
-        return NodeConnection.open("127.0.0.1", port, Optional.empty(), PATIENCE);
+        return NodeConnection.open("127.0.0.1", port, Optional.empty(), TIMEOUT);
     }
 
     @Override
-    public Answerer whoAnswers(NodeConnection connection) throws IOException {
+    public NodeIdentity identifyNode(NodeConnection connection) throws IOException {
         return Info.of(connection, "replicaset").answerer();
     }
 
-    private Optional<Picture> picture() {
+    private Optional<StatusView> readStatus() {
         try {
-            return Picture.read(directory.resolve(SET).resolve("state.json"));
+            return StatusView.read(directory.resolve(SET).resolve("state.json"));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
     @Override
-    public Optional<Look> look() {
-        return picture().flatMap(Picture::look);
+    public Optional<MasterSample> sampleMaster() {
+        return readStatus().flatMap(StatusView::sampleMaster);
     }
 
     @Override
-    public boolean isWhole() {
-        return System.nanoTime() - changed > SETTLED.toNanos()
+    public boolean isHealthy() {
+        return System.nanoTime() - changed > STATUS_DELAY.toNanos()
                 && recovering().isEmpty()
-                && picture().filter(shown -> shown.isWhole(nodes())).isPresent();
+                && readStatus().filter(shown -> shown.isHealthy(nodes())).isPresent();
     }
 
     @Override
     public List<String> recovering() {
-        return recoveries.missedIn(picture(), nodes());
+        return recoveries.missedIn(readStatus(), nodes());
     }
 
     @Override
-    public boolean giveUpWhatIsMissing() throws IOException {
-        OptionalLong epoch = picture().map(Picture::wayOut).orElse(OptionalLong.empty());
+    public boolean approveDataLoss() throws IOException {
+        OptionalLong epoch = readStatus().map(StatusView::dataLossEpoch).orElse(OptionalLong.empty());
         if (epoch.isPresent()) {
             save(before -> before.withAllowedLoss(epoch.getAsLong()));
         }
@@ -211,14 +211,14 @@ final class LocalSystem implements SystemUnderTest {
     }
 
     @Override
-    public String lastWords() {
-        return picture().map(Picture::words).orElse("it never had a status") + "; see " + log();
+    public String describeStatus() {
+        return readStatus().map(StatusView::describe).orElse("it never had a status") + "; see " + log();
     }
 
     // ------------------------------------------------------------------ fault injection
 
     @Override
-    public boolean bears(Fault fault) {
+    public boolean supports(Fault fault) {
         return sandbox.offers().contains(fault.need());
     }
 
@@ -226,15 +226,15 @@ final class LocalSystem implements SystemUnderTest {
     public void begin(Event event, List<String> nodes) throws IOException {
         switch (event.fault()) {
             case KILL -> {
-                recoveries.expect(nodes, picture());
+                recoveries.expect(nodes, readStatus());
                 signal(UnixSignal.KILL, nodes);
             }
             case FREEZE -> signal(UnixSignal.STOP, nodes);
             case CUT_OFF, CUT_OUTWARD, CUT_INWARD, CUT_FROM_COORDINATOR -> links.cut(cuts(event.fault(), nodes));
-            case DISK_FULL, DISK_READ_ONLY, DISK_SLOW -> strikeDisks(event, nodes);
+            case DISK_FULL, DISK_READ_ONLY, DISK_SLOW -> injectDiskFault(event, nodes);
             case KILL_COORDINATOR -> {
                 // When the coordinator dies, its nodes save their data and exit too.
-                recoveries.expect(nodes(), picture());
+                recoveries.expect(nodes(), readStatus());
                 coordinator.kill();
             }
             case FREEZE_COORDINATOR -> coordinator.send(UnixSignal.STOP);
@@ -278,7 +278,7 @@ final class LocalSystem implements SystemUnderTest {
         }
     }
 
-    private void strikeDisks(Event event, List<String> nodes) throws IOException {
+    private void injectDiskFault(Event event, List<String> nodes) throws IOException {
         for (String node : nodes) {
             NodeDisk disk = disk(node);
             switch (event.fault()) {
@@ -302,7 +302,7 @@ final class LocalSystem implements SystemUnderTest {
         List<Integer> inside = nodes.stream().map(node -> ordinal(node) + 1).toList();
         List<Integer> outside = fault == Fault.CUT_FROM_COORDINATOR
                 ? List.of(Links.COORDINATOR)
-                : IntStream.rangeClosed(Links.COORDINATOR, WantedSet.MAX_REPLICAS)
+                : IntStream.rangeClosed(Links.COORDINATOR, SetManifest.MAX_REPLICAS)
                         .boxed()
                         .filter(party -> !inside.contains(party))
                         .toList();
@@ -321,7 +321,7 @@ final class LocalSystem implements SystemUnderTest {
     }
 
     /// Replaces the spec file by a rename, as an editor does.
-    private synchronized void save(UnaryOperator<WantedSet> change) throws IOException {
+    private synchronized void save(UnaryOperator<SetManifest> change) throws IOException {
         wanted = change.apply(wanted);
         changed = System.nanoTime();
         Path temporary = Files.writeString(directory.resolve("set.yaml.tmp"), wanted.text());

@@ -13,23 +13,23 @@ import java.util.concurrent.TimeUnit;
 /// - The simultaneous failure of a majority has no bound.
 ///
 /// @param windows a write may be lost if it was acknowledged within one of these intervals
-/// @param isOpen whether a majority failed at once, so that there is no bound
-record LossBound(List<Window> windows, boolean isOpen) {
+/// @param isUnbounded whether a majority failed at once, so that there is no bound
+record LossBound(List<Window> windows, boolean isUnbounded) {
     /// The tolerated replication lag. It is normally milliseconds, but the test machine is under load.
-    static final long COPYING_MILLIS = 1_000;
+    static final long REPLICATION_LAG_MILLIS = 1_000;
 
     record Window(long from, long to) {}
 
     /// @param isolationMillis the time after which an isolated master rejects writes
     /// @param nodes the number of data nodes
-    static LossBound of(List<Strike> strikes, int nodes, long isolationMillis) {
-        List<Strike> hits = strikes.stream()
+    static LossBound of(List<InjectedFault> strikes, int nodes, long isolationMillis) {
+        List<InjectedFault> hits = strikes.stream()
                 .filter(strike -> !strike.event().fault().isPlanned())
                 .toList();
         List<Window> windows = hits.stream()
                 .map(strike -> new Window(
-                        strike.began() - TimeUnit.MILLISECONDS.toNanos(COPYING_MILLIS),
-                        strike.ended() + TimeUnit.MILLISECONDS.toNanos(isolationMillis + COPYING_MILLIS)))
+                        strike.began() - TimeUnit.MILLISECONDS.toNanos(REPLICATION_LAG_MILLIS),
+                        strike.ended() + TimeUnit.MILLISECONDS.toNanos(isolationMillis + REPLICATION_LAG_MILLIS)))
                 .toList();
         boolean isMajority = hits.stream()
                 .anyMatch(hit -> hitWith(hit, hits, isolationMillis).size() > (nodes - 1) / 2);
@@ -37,8 +37,8 @@ record LossBound(List<Window> windows, boolean isOpen) {
     }
 
     /// The nodes that were down or still recovering when this fault began.
-    private static Set<String> hitWith(Strike strike, List<Strike> all, long isolationMillis) {
-        long recovery = TimeUnit.MILLISECONDS.toNanos(3 * (isolationMillis + COPYING_MILLIS));
+    private static Set<String> hitWith(InjectedFault strike, List<InjectedFault> all, long isolationMillis) {
+        long recovery = TimeUnit.MILLISECONDS.toNanos(3 * (isolationMillis + REPLICATION_LAG_MILLIS));
         Set<String> nodes = new HashSet<>();
         all.stream()
                 .filter(other -> other.began() <= strike.began() && other.ended() + recovery >= strike.began())
@@ -47,13 +47,13 @@ record LossBound(List<Window> windows, boolean isOpen) {
     }
 
     boolean allows(Operation lost) {
-        return isOpen
+        return isUnbounded
                 || windows.stream().anyMatch(window -> lost.ended() >= window.from() && lost.ended() <= window.to());
     }
 
     /// @param acknowledged all acknowledged writes of the trial
-    String words(List<Operation> acknowledged) {
-        if (isOpen) {
+    String describe(List<Operation> acknowledged) {
+        if (isUnbounded) {
             return "a majority was hit at once: no bound";
         }
         return "bound " + acknowledged.stream().filter(this::allows).count() + " writes around the faults";

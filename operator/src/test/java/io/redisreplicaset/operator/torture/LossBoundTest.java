@@ -19,7 +19,7 @@ final class LossBoundTest {
     }
 
     @Test
-    void a_killed_master_costs_what_was_not_copied_yet() {
+    void a_killed_master_may_lose_unreplicated_writes() {
         LossBound bound = bound(strike(10_000, "10000 kill master", "cache-0"));
 
         assertThat(bound.allows(answeredAt(9_900))).isTrue();
@@ -33,20 +33,20 @@ final class LossBoundTest {
                 bound(strike(10_000, "10000 kill master", "cache-0"), strike(10_500, "10500 kill replica", "cache-1"));
 
         assertThat(bound.allows(answeredAt(1))).isTrue();
-        assertThat(bound.words(List.of())).isEqualTo("a majority was hit at once: no bound");
+        assertThat(bound.describe(List.of())).isEqualTo("a majority was hit at once: no bound");
     }
 
-    private static LossBound bound(Strike... strikes) {
+    private static LossBound bound(InjectedFault... strikes) {
         return LossBound.of(List.of(strikes), 3, ISOLATION_MILLIS);
     }
 
-    private static Strike strike(long atMillis, String event, String node) {
+    private static InjectedFault strike(long atMillis, String event, String node) {
         long at = TimeUnit.MILLISECONDS.toNanos(atMillis);
-        return new Strike(Event.of(event), List.of(node), at, at);
+        return new InjectedFault(Event.of(event), List.of(node), at, at);
     }
 
     private static Operation answeredAt(long millis) {
         long at = TimeUnit.MILLISECONDS.toNanos(millis);
-        return new Operation(Verb.ADD, "set", 1, 0, Outcome.OK, at - 1, at, new Contact(0, "cache-0", 1, true, true));
+        return new Operation(Verb.ADD, "set", 1, 0, Outcome.OK, at - 1, at, new ConnectionInfo(0, "cache-0", 1, true, true));
     }
 }

@@ -10,31 +10,31 @@ import java.util.TreeMap;
 /// An epoch is recorded before any node is asked to serve it. So a node that was master before an operation began, and
 /// still had the highest epoch in a sample after it ended, was the only master throughout.
 final class Masterships {
-    private final NavigableMap<Long, Look> looks = new TreeMap<>();
+    private final NavigableMap<Long, MasterSample> samples = new TreeMap<>();
 
     /// @param epoch the master's epoch
     /// @param highestEpoch the highest epoch ever reserved
-    record Look(String master, long epoch, long highestEpoch) {}
+    record MasterSample(String master, long epoch, long highestEpoch) {}
 
     /// @param at the time at which sampling began, in nanoseconds
-    synchronized void add(long at, Look look) {
-        looks.put(at, look);
+    synchronized void add(long at, MasterSample sample) {
+        samples.put(at, sample);
     }
 
     /// The epoch of the last master that was recorded; 0 before the first.
     synchronized long latestEpoch() {
-        Map.Entry<Long, Look> latest = looks.lastEntry();
+        Map.Entry<Long, MasterSample> latest = samples.lastEntry();
         return latest == null ? 0 : latest.getValue().epoch();
     }
 
     /// The epoch in which the responding node was the only master throughout the operation; empty if uncertain.
     synchronized OptionalLong during(Operation operation) {
-        Map.Entry<Long, Look> before = looks.floorEntry(operation.began());
-        Map.Entry<Long, Look> after = looks.ceilingEntry(operation.ended());
+        Map.Entry<Long, MasterSample> before = samples.floorEntry(operation.began());
+        Map.Entry<Long, MasterSample> after = samples.ceilingEntry(operation.ended());
         if (before == null || after == null) {
             return OptionalLong.empty();
         }
-        Look first = before.getValue();
+        MasterSample first = before.getValue();
         boolean isCertain = first.equals(after.getValue())
                 && first.epoch() == first.highestEpoch()
                 && first.master().equals(operation.contact().node())
@@ -44,7 +44,7 @@ final class Masterships {
 
     /// Describes the last master that was recorded up to the given time.
     synchronized String describe(long at) {
-        Map.Entry<Long, Look> known = looks.floorEntry(at);
+        Map.Entry<Long, MasterSample> known = samples.floorEntry(at);
         return known == null
                 ? "before the first master"
                 : "epoch " + known.getValue().epoch() + " of "

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import io.redisreplicaset.operator.torture.Operation.Outcome;
 import io.redisreplicaset.operator.torture.Operation.Verb;
 import java.util.OptionalLong;
@@ -13,26 +13,26 @@ final class MastershipsTest {
     private final Masterships masterships = new Masterships();
 
     MastershipsTest() {
-        masterships.add(0, new Look("cache-0", 1, 1));
-        masterships.add(100, new Look("cache-0", 3, 3));
-        masterships.add(200, new Look("cache-0", 3, 3));
+        masterships.add(0, new MasterSample("cache-0", 1, 1));
+        masterships.add(100, new MasterSample("cache-0", 3, 3));
+        masterships.add(200, new MasterSample("cache-0", 3, 3));
     }
 
-    private OptionalLong epochOfReadOn(Contact contact) {
+    private OptionalLong epochOfReadOn(ConnectionInfo contact) {
         return masterships.during(new Operation(Verb.READ_COUNT, "counter", 0, 1, Outcome.OK, 110, 120, contact));
     }
 
     @Test
     void a_connection_that_may_have_been_carried_is_judged_only_once_its_data_node_is_known_again() {
-        Contact outdated = new Contact(1, "cache-0", 1, true, true);
+        ConnectionInfo outdated = new ConnectionInfo(1, "cache-0", 1, true, true);
 
         assertThat(outdated.isOutdatedIn(masterships.latestEpoch())).isTrue();
         assertThat(epochOfReadOn(outdated)).isEmpty();
-        assertThat(epochOfReadOn(new Contact(1, "cache-0", 3, true, true))).hasValue(3);
+        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 3, true, true))).hasValue(3);
     }
 
     @Test
     void a_direct_connection_is_judged_in_every_epoch_of_its_data_node() {
-        assertThat(epochOfReadOn(new Contact(1, "cache-0", 1, false, true))).hasValue(3);
+        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 1, false, true))).hasValue(3);
     }
 }

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Finds the data nodes' processes by the PID files that `config/torture/node` writes before it starts a node.
-record NodePids(Path folder) {
+record NodePids(Path directory) {
     /// Returns the node's process, if it is running.
     Optional<ProcessHandle> of(String node) throws IOException {
         try {
-            String number = Files.readString(folder.resolve(node + ".pid")).strip();
+            String number = Files.readString(directory.resolve(node + ".pid")).strip();
             return number.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(number));
         } catch (NoSuchFileException neverStarted) {
             return Optional.empty();

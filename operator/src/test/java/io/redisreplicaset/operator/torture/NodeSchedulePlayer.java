@@ -42,7 +42,7 @@ final class NodeSchedulePlayer {
     }
 
     private void locate(ObservedSet set, Victim asMaster, Victim asReplica) {
-        String master = set.look().orElseThrow().master();
+        String master = set.sampleMaster().orElseThrow().master();
         String replica = set.nodes().stream()
                 .filter(node -> !node.equals(master))
                 .findFirst()
@@ -136,17 +136,17 @@ final class NodeSchedulePlayer {
     }
 
     private static boolean namesProblem(ObservedSet set) {
-        return set.status().filter(Picture::namesProblem).isPresent();
+        return set.status().filter(StatusView::namesProblem).isPresent();
     }
 
     /// Acts as the administrator once all members are back and the set still asks for approval.
     private void approveDataLossIfAsked(ObservedSet set) {
         set.status()
-                .filter(status -> status.wayOut().isPresent() && set.isCurrent(status))
+                .filter(status -> status.dataLossEpoch().isPresent() && set.isCurrent(status))
                 .ifPresent(status -> {
-                    set.allowDataLoss(status.wayOut().orElseThrow());
+                    set.allowDataLoss(status.dataLossEpoch().orElseThrow());
                     if (approved.add(set)) {
-                        waits.add("approved data loss: " + set.name() + " is " + status.words());
+                        waits.add("approved data loss: " + set.name() + " is " + status.describe());
                     }
                 });
     }

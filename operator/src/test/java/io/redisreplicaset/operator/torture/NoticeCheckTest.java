@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.torture;
 
-import static io.redisreplicaset.operator.torture.HandMadeHistory.elements;
+import static io.redisreplicaset.operator.torture.HistoryBuilder.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.torture.Content.Element;
@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class NoticeCheckTest {
-    private final HandMadeHistory history = new HandMadeHistory();
+    private final HistoryBuilder history = new HistoryBuilder();
 
     @ParameterizedTest
     @CsvSource({"ANNOUNCED, message", "KEYS, keyspace event"})
-    void a_notice_of_an_unanswered_write_that_is_gone_is_a_violation(Home home, String kind) {
+    void a_notice_of_an_unanswered_write_that_is_gone_is_a_violation(ElementContainer home, String kind) {
         history.in(home).unknown(Verb.ADD, 1, 0).received(home, Verb.ADD, 1).failover();
 
         assertThat(history.checkedAgainst(elements(home))).singleElement().satisfies(violation -> {
@@ -28,7 +28,7 @@ final class NoticeCheckTest {
 
     @Test
     void an_event_of_a_deletion_that_was_undone_is_a_violation() {
-        history.ok(Verb.ADD, 1, 0).unknown(Verb.REMOVE, 1, 0).received(Home.KEYS, Verb.REMOVE, 1);
+        history.ok(Verb.ADD, 1, 0).unknown(Verb.REMOVE, 1, 0).received(ElementContainer.KEYS, Verb.REMOVE, 1);
 
         assertThat(history.checkedAgainst(elements(1L)))
                 .extracting(Violation::kind)
@@ -37,18 +37,18 @@ final class NoticeCheckTest {
 
     @Test
     void notices_of_writes_that_last_are_no_violation() {
-        history.unknown(Verb.ADD, 1, 0).received(Home.KEYS, Verb.ADD, 1);
+        history.unknown(Verb.ADD, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1);
         history.ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 1);
-        history.received(Home.KEYS, Verb.ADD, 2).received(Home.KEYS, Verb.REMOVE, 2);
-        history.ok(Verb.ADD, 3, 0).unknown(Verb.REMOVE, 3, 0).received(Home.KEYS, Verb.ADD, 3);
+        history.received(ElementContainer.KEYS, Verb.ADD, 2).received(ElementContainer.KEYS, Verb.REMOVE, 2);
+        history.ok(Verb.ADD, 3, 0).unknown(Verb.REMOVE, 3, 0).received(ElementContainer.KEYS, Verb.ADD, 3);
 
         assertThat(history.checkedAgainst(elements(1L))).isEmpty();
     }
 
     @Test
     void a_removal_that_was_refused_or_found_nothing_does_not_explain_a_missing_element() {
-        history.ok(Verb.ADD, 1, 0).refused(Verb.REMOVE, 1, 0).received(Home.KEYS, Verb.ADD, 1);
-        history.ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 0).received(Home.KEYS, Verb.ADD, 2);
+        history.ok(Verb.ADD, 1, 0).refused(Verb.REMOVE, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1);
+        history.ok(Verb.ADD, 2, 0).ok(Verb.REMOVE, 2, 0).received(ElementContainer.KEYS, Verb.ADD, 2);
 
         assertThat(history.checkedAgainst(elements()))
                 .filteredOn(violation -> violation.kind() == Kind.UNDONE)
@@ -56,15 +56,15 @@ final class NoticeCheckTest {
     }
 
     @Test
-    void a_message_is_not_looked_for_in_another_home() {
-        history.received(Home.ANNOUNCED, Verb.ADD, 1).in(Home.SET).ok(Verb.ADD, 2, 0);
+    void a_message_is_checked_only_against_its_own_container() {
+        history.received(ElementContainer.ANNOUNCED, Verb.ADD, 1).in(ElementContainer.SET).ok(Verb.ADD, 2, 0);
 
-        assertThat(history.checkedAgainst(elements(Home.SET, Element.of(2)))).isEmpty();
+        assertThat(history.checkedAgainst(elements(ElementContainer.SET, Element.of(2)))).isEmpty();
     }
 
     @Test
     void async_may_undo_what_it_has_announced() {
-        history.unknown(Verb.ADD, 1, 0).received(Home.KEYS, Verb.ADD, 1).failover();
+        history.unknown(Verb.ADD, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1).failover();
 
         assertThat(history.checkedAgainstAsync(elements())).isEmpty();
     }

@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.torture.Masterships.Look;
-import io.redisreplicaset.operator.torture.SetAccess.Answerer;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
+import io.redisreplicaset.operator.torture.SetAccess.NodeIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -95,9 +95,9 @@ final class ObservedSet implements SetAccess {
     }
 
     /// Reads the set's status. Empty while the API server is unavailable.
-    Optional<Picture> status() {
+    Optional<StatusView> status() {
         try {
-            return Optional.of(Picture.parse(
+            return Optional.of(StatusView.parse(
                     client.getKubernetesSerialization().asJson(resource().require())));
         } catch (KubernetesClientException | ResourceNotFoundException | IOException unavailable) {
             return Optional.empty();
@@ -161,13 +161,13 @@ final class ObservedSet implements SetAccess {
     /// Whether the status reports three intact voters and matches the running processes, and the Service accepts
     /// writes.
     boolean isHealthy() {
-        return status().filter(status -> status.isWhole(nodes()) && isCurrent(status))
+        return status().filter(status -> status.isHealthy(nodes()) && isCurrent(status))
                         .isPresent()
                 && acceptsWrites();
     }
 
     /// Every data node answers, with the run ID that the status has for it.
-    boolean isCurrent(Picture status) {
+    boolean isCurrent(StatusView status) {
         for (String member : nodes()) {
             try (NodeConnection node = connectTo(member)) {
                 if (!Info.of(node, "server").value("run_id").equals(status.runId(member))) {
@@ -225,12 +225,12 @@ final class ObservedSet implements SetAccess {
     }
 
     @Override
-    public Answerer whoAnswers(NodeConnection connection) throws IOException {
+    public NodeIdentity identifyNode(NodeConnection connection) throws IOException {
         return Info.of(connection, "replicaset").answerer();
     }
 
     @Override
-    public Optional<Look> look() {
-        return status().flatMap(Picture::look);
+    public Optional<MasterSample> sampleMaster() {
+        return status().flatMap(StatusView::sampleMaster);
     }
 }

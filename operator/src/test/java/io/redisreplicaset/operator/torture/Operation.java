@@ -2,13 +2,13 @@ package io.redisreplicaset.operator.torture;
 
 /// One client operation and its outcome.
 ///
-/// @param object the key, or the name of a [Counter] within a key; all [Home#KEYS] share one name
+/// @param object the key, or the name of a [Counter] within a key; all [ElementContainer#KEYS] share one name
 /// @param element the write's number, unique within a trial; 0 for a read
-/// @param place the reply value, whose meaning depends on the [Verb]
+/// @param replyValue the reply value, whose meaning depends on the [Verb]
 /// @param began the `System.nanoTime()` before the command was sent
 /// @param ended the time at which the client read the reply or gave up
 record Operation(
-        Verb verb, String object, long element, long place, Outcome outcome, long began, long ended, Contact contact) {
+        Verb verb, String object, long element, long replyValue, Outcome outcome, long began, long ended, ConnectionInfo contact) {
     enum Verb {
         /// Adds a new element.
         ADD,
@@ -34,7 +34,7 @@ record Operation(
         }
 
         /// Whether this can fail on a healthy master too: another client won the race, or the queue was empty.
-        boolean canComeToNothing() {
+        boolean canFailOnHealthyMaster() {
             return this == SWAP || this == POP;
         }
     }

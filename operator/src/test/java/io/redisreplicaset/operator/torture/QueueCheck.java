@@ -45,7 +45,7 @@ final class QueueCheck {
     }
 
     private void judgePop(Operation pop) {
-        long element = pop.place();
+        long element = pop.replyValue();
         Operation push = pushes.get(element);
         Operation earlier = pops.putIfAbsent(element, pop);
         if (push == null) {
@@ -146,7 +146,7 @@ final class QueueCheck {
     /// @param rest the queue's final elements
     static List<Violation> order(List<Operation> answered, List<Long> rest) {
         Map<Long, Operation> pops = new HashMap<>();
-        answered.stream().filter(op -> op.verb() == Verb.POP).forEach(pop -> pops.putIfAbsent(pop.place(), pop));
+        answered.stream().filter(op -> op.verb() == Verb.POP).forEach(pop -> pops.putIfAbsent(pop.replyValue(), pop));
         Set<Long> left = new HashSet<>(rest);
         List<Stay> stays = answered.stream()
                 .filter(op -> op.verb() == Verb.PUSH)

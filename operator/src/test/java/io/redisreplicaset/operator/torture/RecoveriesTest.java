@@ -38,8 +38,8 @@ final class RecoveriesTest {
         assertThat(recoveries.missedIn(Optional.empty(), NODES)).containsExactlyInAnyOrderElementsOf(NODES);
     }
 
-    private static Optional<Picture> shown(String runId, boolean isIntact) throws IOException {
-        return Optional.of(Picture.parse("""
+    private static Optional<StatusView> shown(String runId, boolean isIntact) throws IOException {
+        return Optional.of(StatusView.parse("""
                 {"status": {"nodes": [
                   {"name": "cache-0", "role": "master", "ready": true, "intact": %s, "runId": "%s"}]}}
                 """.formatted(isIntact, runId)));

@@ -37,7 +37,7 @@ final class RegisterCheck {
                 found.add(Violation.of(Kind.RESURRECTED, swap, "it was refused, and " + name + " took it"));
             }
             path.add(swap);
-            value = swap.place();
+            value = swap.replyValue();
         }
         for (Operation swap : byElement.values()) {
             if (swap.outcome() == Outcome.OK && !onPath.contains(swap.element())) {

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.torture;
 
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,15 +14,15 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Runs a schedule. Each event starts at its own time, independently of the others.
 final class SchedulePlayer {
     private static final int RECOVERY_MILLIS = 15_000;
-    private static final int LOOK_MILLIS = 20;
+    private static final int POLL_MILLIS = 20;
 
     /// The faults that make a process lose acknowledged writes, or prevent it from saving them.
-    private static final Set<Fault> FORGETFUL = EnumSet.of(Fault.KILL, Fault.KILL_COORDINATOR);
+    private static final Set<Fault> KILL_FAULTS = EnumSet.of(Fault.KILL, Fault.KILL_COORDINATOR);
 
     private final SystemUnderTest system;
     private final Mode mode;
     private final ReentrantLock killing = new ReentrantLock();
-    private final List<Strike> strikes = new CopyOnWriteArrayList<>();
+    private final List<InjectedFault> strikes = new CopyOnWriteArrayList<>();
     private final List<String> leftOut = new CopyOnWriteArrayList<>();
 
     SchedulePlayer(SystemUnderTest system, Mode mode) {
@@ -43,8 +43,8 @@ final class SchedulePlayer {
     }
 
     /// The injected faults, ordered by start time.
-    List<Strike> strikes() {
-        return strikes.stream().sorted(Comparator.comparingLong(Strike::began)).toList();
+    List<InjectedFault> strikes() {
+        return strikes.stream().sorted(Comparator.comparingLong(InjectedFault::began)).toList();
     }
 
     /// The skipped events, each with its reason.
@@ -54,15 +54,15 @@ final class SchedulePlayer {
 
     private void play(Event event, long began) {
         try {
-            if (!system.bears(event.fault())) {
+            if (!system.supports(event.fault())) {
                 leftOut.add(event + " (not possible here)");
                 return;
             }
             sleepUntil(began, event.atMillis());
-            if (FORGETFUL.contains(event.fault())) {
-                killWhenBearable(event);
+            if (KILL_FAULTS.contains(event.fault())) {
+                killAfterRecovery(event);
             } else {
-                strike(event);
+                inject(event);
             }
         } catch (InterruptedException wanted) {
             Thread.currentThread().interrupt();
@@ -71,7 +71,7 @@ final class SchedulePlayer {
 
     /// A Quorum set recovers unaided from one killed process but not from two, so a kill waits until the previous
     /// victim has recovered. An event that targets several nodes still kills them together, on purpose.
-    private void killWhenBearable(Event event) throws InterruptedException {
+    private void killAfterRecovery(Event event) throws InterruptedException {
         killing.lockInterruptibly();
         try {
             long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RECOVERY_MILLIS);
@@ -80,16 +80,16 @@ final class SchedulePlayer {
                     leftOut.add(event + " (" + system.recovering() + " had not recovered)");
                     return;
                 }
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
-            strike(event);
+            inject(event);
         } finally {
             killing.unlock();
         }
     }
 
-    private void strike(Event event) throws InterruptedException {
-        String master = system.look().map(Look::master).orElse("");
+    private void inject(Event event) throws InterruptedException {
+        String master = system.sampleMaster().map(MasterSample::master).orElse("");
         List<String> nodes = event.target().of(system.nodes(), master);
         long from = System.nanoTime();
         boolean hasBegun = false;
@@ -103,7 +103,7 @@ final class SchedulePlayer {
             end(event, nodes);
         }
         if (hasBegun) {
-            strikes.add(new Strike(event, nodes, from, System.nanoTime()));
+            strikes.add(new InjectedFault(event, nodes, from, System.nanoTime()));
         }
     }
 

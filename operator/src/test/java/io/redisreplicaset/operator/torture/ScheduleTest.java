@@ -36,13 +36,13 @@ final class ScheduleTest {
     }
 
     @Test
-    void an_event_that_cannot_be_read_is_told() {
+    void a_malformed_event_is_rejected() {
         assertThatThrownBy(() -> Schedule.of("1000 kill master; soon kill all"))
                 .hasMessage("wanted an event like '1200+3000 freeze master', got 'soon kill all'");
     }
 
     @Test
-    void a_target_is_chosen_among_those_who_are_there() {
+    void a_target_is_resolved_against_the_current_nodes() {
         List<String> nodes = List.of("cache-0", "cache-1", "cache-2");
 
         assertThat(Target.MASTER.of(nodes, "cache-1")).containsExactly("cache-1");

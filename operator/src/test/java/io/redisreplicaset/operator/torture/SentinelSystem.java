@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.torture;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class SentinelSystem implements SystemUnderTest {
     private static final int NODES = 3;
     private static final int SENTINELS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Path directory;
     private final int port;
@@ -45,7 +45,7 @@ final class SentinelSystem implements SystemUnderTest {
                     sentinel down-after-milliseconds cache %d
                     sentinel failover-timeout cache 5000
                     """.formatted(
-                            own, port, WantedSet.DETECTION_MILLIS));
+                            own, port, SetManifest.DETECTION_MILLIS));
             sentinels.add(run("sentinel-" + ordinal, "redis-sentinel", file.toString()));
         }
     }
@@ -91,7 +91,7 @@ final class SentinelSystem implements SystemUnderTest {
     @Override
     public NodeConnection connectToMaster() throws IOException {
         return connectTo(
-                look().orElseThrow(() -> new IOException("no Sentinel answers")).master());
+                sampleMaster().orElseThrow(() -> new IOException("no Sentinel answers")).master());
     }
 
     @Override
@@ -100,12 +100,12 @@ final class SentinelSystem implements SystemUnderTest {
     }
 
     private static NodeConnection connect(int port) throws IOException {
-        return NodeConnection.open("127.0.0.1", port, Optional.empty(), PATIENCE);
+        return NodeConnection.open("127.0.0.1", port, Optional.empty(), TIMEOUT);
     }
 
     @Override
-    public Answerer whoAnswers(NodeConnection connection) throws IOException {
-        return new Answerer(
+    public NodeIdentity identifyNode(NodeConnection connection) throws IOException {
+        return new NodeIdentity(
                 name(Integer.parseInt(Info.of(connection, "server").value("tcp_port")) - port),
                 Info.of(connection, "replication").value("role").equals("master"),
                 0);
@@ -114,13 +114,13 @@ final class SentinelSystem implements SystemUnderTest {
     /// Returns the master according to the first Sentinel that responds. Sentinel does not record an epoch before
     /// it begins, so no mastership is certain, and each sample gets a unique highest epoch.
     @Override
-    public Optional<Look> look() {
+    public Optional<MasterSample> sampleMaster() {
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
             try (NodeConnection sentinel = connect(port + SENTINELS + ordinal)) {
-                RespReply reply = sentinel.call(PATIENCE, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "cache"));
+                RespReply reply = sentinel.call(TIMEOUT, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "cache"));
                 if (reply instanceof RespReply.Sequence(List<RespReply> address)
                         && address.getLast() instanceof RespReply.Bulk(String masterPort)) {
-                    return Optional.of(new Look(name(Integer.parseInt(masterPort) - port), 0, System.nanoTime()));
+                    return Optional.of(new MasterSample(name(Integer.parseInt(masterPort) - port), 0, System.nanoTime()));
                 }
             } catch (IOException silent) {
                 // Try the next Sentinel.
@@ -136,11 +136,11 @@ final class SentinelSystem implements SystemUnderTest {
 
     /// Also acts as a kubelet: restarts every exited server, as a replica unless it is still the named master.
     @Override
-    public boolean isWhole() {
+    public boolean isHealthy() {
         try (NodeConnection master = connectToMaster()) {
             for (int ordinal = 0; ordinal < NODES; ordinal++) {
                 if (!servers.get(ordinal).isAlive()) {
-                    int now = port + ordinal(look().orElseThrow().master());
+                    int now = port + ordinal(sampleMaster().orElseThrow().master());
                     servers.set(ordinal, startServer(ordinal, now == port + ordinal ? 0 : now));
                 }
             }
@@ -157,7 +157,7 @@ final class SentinelSystem implements SystemUnderTest {
     private boolean sentinelsKnowAll() throws IOException {
         for (String question : List.of("SENTINELS", "REPLICAS")) {
             try (NodeConnection sentinel = connect(port + SENTINELS)) {
-                RespReply reply = sentinel.call(PATIENCE, List.of("SENTINEL", question, "cache"));
+                RespReply reply = sentinel.call(TIMEOUT, List.of("SENTINEL", question, "cache"));
                 if (!(reply instanceof RespReply.Sequence(List<RespReply> others)) || others.size() != NODES - 1) {
                     return false;
                 }
@@ -167,12 +167,12 @@ final class SentinelSystem implements SystemUnderTest {
     }
 
     @Override
-    public boolean giveUpWhatIsMissing() {
+    public boolean approveDataLoss() {
         return false;
     }
 
     @Override
-    public boolean bears(Fault fault) {
+    public boolean supports(Fault fault) {
         return fault == Fault.KILL || fault == Fault.FREEZE;
     }
 
@@ -192,7 +192,7 @@ final class SentinelSystem implements SystemUnderTest {
     }
 
     @Override
-    public String lastWords() {
+    public String describeStatus() {
         return "see " + directory;
     }
 

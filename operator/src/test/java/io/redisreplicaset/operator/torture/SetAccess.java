@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.torture;
 
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.torture.Masterships.Look;
+import io.redisreplicaset.operator.torture.Masterships.MasterSample;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,13 @@ interface SetAccess {
 
     NodeConnection connectTo(String node) throws IOException;
 
-    Answerer whoAnswers(NodeConnection connection) throws IOException;
+    NodeIdentity identifyNode(NodeConnection connection) throws IOException;
 
     /// The data node at the other end of a connection, and the role and epoch it reports.
-    record Answerer(String node, boolean isMaster, long epoch) {}
+    record NodeIdentity(String node, boolean isMaster, long epoch) {}
 
     /// The master in the coordinator's current record, never from a cache. Empty if there is none or it is unreadable.
-    Optional<Look> look();
+    Optional<MasterSample> sampleMaster();
 
     /// Reads the addresses of the data nodes again, where they can change.
     default void refresh() {}

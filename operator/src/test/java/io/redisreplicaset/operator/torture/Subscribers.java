@@ -13,14 +13,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /// One subscriber on each data node, whatever its role, and one through the master's port. They record the messages
-/// of [Home#ANNOUNCED] and the keyspace events of [Home#KEYS], and subscribe again when they are disconnected.
+/// of [ElementContainer#ANNOUNCED] and the keyspace events of [ElementContainer#KEYS], and subscribe again when they
+/// are disconnected.
 final class Subscribers implements AutoCloseable {
     /// The value of `notify-keyspace-events` that reports `SET` and `DEL`.
     static final String KEYSPACE_EVENTS = "K$g";
 
-    private static final String KEYSPACE_PREFIX = "__keyspace@0__:" + Home.KEYS.key;
+    private static final String KEYSPACE_PREFIX = "__keyspace@0__:" + ElementContainer.KEYS.key;
     private static final Duration POLL = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final int RECONNECT_MILLIS = 100;
 
     private final Queue<Notice> notices = new ConcurrentLinkedQueue<>();
@@ -36,7 +37,7 @@ final class Subscribers implements AutoCloseable {
     static Subscribers start(SetAccess set) {
         Subscribers subscribers = new Subscribers();
         subscribers.add("through the master's port", set::connectToMaster);
-        for (int ordinal = 0; ordinal < WantedSet.MAX_REPLICAS; ordinal++) {
+        for (int ordinal = 0; ordinal < SetManifest.MAX_REPLICAS; ordinal++) {
             int own = ordinal;
             subscribers.add("on data node " + ordinal, () -> connectTo(set, own));
         }
@@ -70,9 +71,9 @@ final class Subscribers implements AutoCloseable {
     }
 
     private void listen(String where, NodeConnection connection) throws IOException {
-        connection.send(List.of("PSUBSCRIBE", Home.ANNOUNCED.key, KEYSPACE_PREFIX + "*"));
+        connection.send(List.of("PSUBSCRIBE", ElementContainer.ANNOUNCED.key, KEYSPACE_PREFIX + "*"));
         while (!ends) {
-            switch (connection.poll(POLL, PATIENCE).orElse(null)) {
+            switch (connection.poll(POLL, REPLY_TIMEOUT).orElse(null)) {
                 case RespReply.Failure(String error) -> throw new IOException("PSUBSCRIBE was refused: " + error);
                 case RespReply.Sequence(List<RespReply> push) ->
                     notice(push, where).ifPresent(notices::add);
@@ -88,11 +89,11 @@ final class Subscribers implements AutoCloseable {
                 || !(push.get(3) instanceof RespReply.Bulk(String payload))) {
             return Optional.empty();
         }
-        if (channel.equals(Home.ANNOUNCED.key)) {
-            return Optional.of(new Notice(Home.ANNOUNCED, Verb.ADD, Long.parseLong(payload), where));
+        if (channel.equals(ElementContainer.ANNOUNCED.key)) {
+            return Optional.of(new Notice(ElementContainer.ANNOUNCED, Verb.ADD, Long.parseLong(payload), where));
         }
         long element = Long.parseLong(channel.substring(KEYSPACE_PREFIX.length()));
-        return Optional.of(new Notice(Home.KEYS, payload.equals("del") ? Verb.REMOVE : Verb.ADD, element, where));
+        return Optional.of(new Notice(ElementContainer.KEYS, payload.equals("del") ? Verb.REMOVE : Verb.ADD, element, where));
     }
 
     /// Stops the subscribers, and returns what they received.

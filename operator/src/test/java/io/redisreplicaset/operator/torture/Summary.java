@@ -50,7 +50,7 @@ final class Summary {
         return lost;
     }
 
-    synchronized String words() {
+    synchronized String describe() {
         return String.format(
                 Locale.ROOT,
                 "%d schedules with %d faults, %d failed; %,d acknowledged writes, %,d lost, %,d operations of unknown"

@@ -14,14 +14,14 @@ interface SystemUnderTest extends SetAccess, AutoCloseable {
     List<String> recovering();
 
     /// Whether all nodes are running, replicating and voting.
-    boolean isWhole();
+    boolean isHealthy();
 
     /// Approves data loss, as an administrator would, if the set reports that it is blocked without it.
     ///
     /// @return whether the set asked for approval and received it
-    boolean giveUpWhatIsMissing() throws IOException;
+    boolean approveDataLoss() throws IOException;
 
-    boolean bears(Fault fault);
+    boolean supports(Fault fault);
 
     /// @param nodes the nodes to inject the fault into
     void begin(Event event, List<String> nodes) throws IOException;
@@ -30,7 +30,7 @@ interface SystemUnderTest extends SetAccess, AutoCloseable {
     void end(Event event, List<String> nodes) throws IOException;
 
     /// Describes the system's latest status, for a report.
-    String lastWords();
+    String describeStatus();
 
     /// Stops the system immediately, and removes everything except its logs.
     @Override

@@ -84,7 +84,7 @@ final class Testbed implements AutoCloseable {
     }
 
     static String describe(ObservedSet set) {
-        return set.name() + " is " + set.status().map(Picture::words).orElse("unreadable");
+        return set.name() + " is " + set.status().map(StatusView::describe).orElse("unreadable");
     }
 
     /// Saves the objects, the Events and the logs of the data nodes and the operators.

@@ -62,7 +62,7 @@ public final class Torture implements Callable<Integer> {
             description =
                     "local, cluster (that of `make cluster`), or sentinel: redis-server with three Sentinels, where"
                             + " losses must be found.")
-    private Tormented tormented = Tormented.LOCAL;
+    private SystemKind tormented = SystemKind.LOCAL;
 
     @Option(
             names = "--pause",
@@ -91,8 +91,8 @@ public final class Torture implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (tormented == Tormented.LOCAL && !sandbox.lacks().isEmpty()) {
-            say("left out on this machine: " + sandbox.lacks()
+        if (tormented == SystemKind.LOCAL && !sandbox.lacks().isEmpty()) {
+            print("left out on this machine: " + sandbox.lacks()
                     + " (root, and the Debian packages nftables, iproute2 and e2fsprogs, are needed)");
         }
         began = System.nanoTime();
@@ -104,7 +104,7 @@ public final class Torture implements Callable<Integer> {
         for (Thread thread : threads) {
             thread.join();
         }
-        say(summary.words());
+        print(summary.describe());
         return foundWhatItMust() ? 0 : FAILED;
     }
 
@@ -113,7 +113,7 @@ public final class Torture implements Callable<Integer> {
             case LOCAL, CLUSTER -> summary.failed() == 0 && !summary.isBroken();
             case SENTINEL -> {
                 if (summary.lost() == 0) {
-                    say("the harness found no loss where there must be one: it proves nothing");
+                    print("the harness found no loss where there must be one: it proves nothing");
                 }
                 yield summary.lost() > 0;
             }
@@ -127,7 +127,7 @@ public final class Torture implements Callable<Integer> {
                 Schedule schedule = events == null ? ScheduleDraw.of(seed, tormented.faults()) : Schedule.of(events);
                 TrialReport report = run(lane, modeOf(seed), schedule, seed);
                 summary.add(report);
-                say(report.line());
+                print(report.line());
                 if (!report.hasPassed()) {
                     explain(lane, report);
                 }
@@ -136,7 +136,7 @@ public final class Torture implements Callable<Integer> {
             Thread.currentThread().interrupt();
         } catch (RuntimeException own) {
             summary.breakDown();
-            say("the harness itself failed: " + own);
+            print("the harness itself failed: " + own);
             own.printStackTrace();
         }
     }
@@ -196,15 +196,15 @@ public final class Torture implements Callable<Integer> {
         List<String> lines = new ArrayList<>();
         failed.violations().forEach(line -> lines.add("     " + line));
         lines.add("     logs: " + failed.logs());
-        say(String.join("\n", lines));
+        print(String.join("\n", lines));
         Schedule smallest = failed.schedule();
-        if (tormented == Tormented.LOCAL && shrinkMinutes > 0 && shrunk.incrementAndGet() <= MAX_SHRUNK) {
+        if (tormented == SystemKind.LOCAL && shrinkMinutes > 0 && shrunk.incrementAndGet() <= MAX_SHRUNK) {
             long since = System.nanoTime();
             smallest = new Shrinker(
                             schedule -> failsAgain(lane, failed, schedule), () -> isTimeLeft(shrinkMinutes, since))
                     .smallest(failed.schedule());
         }
-        say(String.format(
+        print(String.format(
                 Locale.ROOT,
                 "     seed %d: the smallest schedule found that fails; once more:%n"
                         + "     make torture ARGS='--seed %d --mode %s --events \"%s\"'",
@@ -223,7 +223,7 @@ public final class Torture implements Callable<Integer> {
         }
     }
 
-    private static synchronized void say(String lines) {
+    private static synchronized void print(String lines) {
         System.out.println(lines);
         System.out.flush();
     }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 /// Runs one schedule on a new system: starts the clients, injects the faults, awaits recovery and checks the data.
 final class Trial {
     private static final int START_MILLIS = 90_000;
-    private static final int PEACE_MILLIS = 90_000;
-    private static final int LOOK_MILLIS = 10;
+    private static final int RECOVERY_MILLIS = 90_000;
+    private static final int POLL_MILLIS = 10;
 
     /// How long the clients keep writing after the set has recovered.
     private static final int AFTERMATH_MILLIS = 300;
@@ -24,7 +24,7 @@ final class Trial {
     private final int pauseMicros;
     private final Masterships masterships = new Masterships();
     private final List<Violation> found = new ArrayList<>();
-    private boolean wasGivenUp;
+    private boolean wasDataLossApproved;
 
     /// @param pauseMicros the pause of each client after each operation
     Trial(SystemUnderTest system, Mode mode, Schedule schedule, long seed, int pauseMicros) {
@@ -38,44 +38,44 @@ final class Trial {
     TrialReport run(String logs) throws IOException, InterruptedException {
         system.start();
         SchedulePlayer player = new SchedulePlayer(system, mode);
-        if (!await(START_MILLIS, system::isWhole)) {
-            found.add(Violation.of(Kind.NOT_WHOLE, "it did not start: " + system.lastWords()));
+        if (!await(START_MILLIS, system::isHealthy)) {
+            found.add(Violation.of(Kind.NOT_WHOLE, "it did not start: " + system.describeStatus()));
             return report(List.of(), List.of(), List.of(), player, logs);
         }
         try (Subscribers subscribers = Subscribers.start(system);
-                Workload workload = Workload.start(system, masterships, seed, pauseMicros, LOOK_MILLIS)) {
+                Workload workload = Workload.start(system, masterships, seed, pauseMicros, POLL_MILLIS)) {
             player.play(schedule);
-            boolean isWhole = awaitPeace(player);
+            boolean isWhole = awaitRecovery(player);
             TimeUnit.MILLISECONDS.sleep(AFTERMATH_MILLIS);
             List<Operation> history = workload.finish();
             List<Notice> notices = subscribers.finish();
-            Checker checker = new Checker(history, notices, masterships, mode == Mode.ASYNC || wasGivenUp);
+            Checker checker = new Checker(history, notices, masterships, mode == Mode.ASYNC || wasDataLossApproved);
             List<Violation> judged = isWhole ? new DataCheck(system, history).run(checker) : List.of();
             return report(history, notices, judged, player, logs);
         }
     }
 
     /// Waits for the set to recover. Approves data loss only if more nodes were killed than the set tolerates.
-    private boolean awaitPeace(SchedulePlayer player) throws InterruptedException {
+    private boolean awaitRecovery(SchedulePlayer player) throws InterruptedException {
         boolean mayAsk = player.strikes().stream()
                 .anyMatch(strike ->
                         strike.event().fault() == Fault.KILL && strike.nodes().size() > 1);
-        boolean isWhole = await(PEACE_MILLIS, () -> {
-            wasGivenUp |= mode != Mode.FSYNC && mayAsk && givesUp();
-            return system.isWhole();
+        boolean isWhole = await(RECOVERY_MILLIS, () -> {
+            wasDataLossApproved |= mode != Mode.FSYNC && mayAsk && tryApproveDataLoss();
+            return system.isHealthy();
         });
         if (!isWhole) {
             found.add(Violation.of(
                     Kind.NOT_WHOLE,
-                    PEACE_MILLIS / 1_000 + " s after the last fault it does not serve as it should: "
-                            + system.lastWords()));
+                    RECOVERY_MILLIS / 1_000 + " s after the last fault it does not serve as it should: "
+                            + system.describeStatus()));
         }
         return isWhole;
     }
 
-    private boolean givesUp() {
+    private boolean tryApproveDataLoss() {
         try {
-            return !wasGivenUp && system.giveUpWhatIsMissing();
+            return !wasDataLossApproved && system.approveDataLoss();
         } catch (IOException unreadable) {
             return false;
         }
@@ -87,7 +87,7 @@ final class Trial {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
         return true;
     }
@@ -98,7 +98,7 @@ final class Trial {
             List<Operation> history, List<Notice> notices, List<Violation> judged, SchedulePlayer player, String logs) {
         List<Operation> acknowledged =
                 history.stream().filter(Operation::isAcknowledgedWrite).toList();
-        LossBound bound = LossBound.of(player.strikes(), system.nodes().size(), WantedSet.DETECTION_MILLIS);
+        LossBound bound = LossBound.of(player.strikes(), system.nodes().size(), SetManifest.DETECTION_MILLIS);
         List<Violation> grave = new ArrayList<>(found);
         judged.stream()
                 .filter(violation -> !isAllowed(violation, bound, player.strikes()))
@@ -125,21 +125,21 @@ final class Trial {
                 logs);
     }
 
-    private boolean isAllowed(Violation violation, LossBound bound, List<Strike> strikes) {
+    private boolean isAllowed(Violation violation, LossBound bound, List<InjectedFault> strikes) {
         if (violation.kind() == Kind.TORN) {
             // A killed script keeps its writes if no other data node takes over, which a second fault can cause.
             return strikes.size() > 1;
         }
         return violation.isLoss()
-                && (wasGivenUp
+                && (wasDataLossApproved
                         || (mode == Mode.ASYNC
                                 && violation.operation().filter(bound::allows).isPresent()));
     }
 
     private String bound(LossBound bound, List<Operation> acknowledged) {
-        if (wasGivenUp) {
+        if (wasDataLossApproved) {
             return "more was killed at once than it can bear; it waited, and was allowed to go on with less";
         }
-        return mode == Mode.ASYNC ? bound.words(acknowledged) : "";
+        return mode == Mode.ASYNC ? bound.describe(acknowledged) : "";
     }
 }

@@ -17,7 +17,7 @@ record TrialReport(
         long seed,
         Mode mode,
         Schedule schedule,
-        List<Strike> strikes,
+        List<InjectedFault> strikes,
         List<String> leftOut,
         int acknowledged,
         int lost,

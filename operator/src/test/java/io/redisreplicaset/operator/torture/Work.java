@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Generates and runs one client's operations. To cover another data type, add it to [Home], [Counter] or
+/// Generates and runs one client's operations. To cover another data type, add it to [ElementContainer], [Counter] or
 /// [GrowingList], or add its verbs here and its check to [Checker].
 final class Work {
     static final List<String> QUEUES = List.of("queue:0", "queue:1");
@@ -36,7 +36,7 @@ final class Work {
             .toList();
 
     /// Longer than a failover takes, so that a reply that a quorum releases late is still read.
-    private static final Duration PATIENCE = Duration.ofMillis(2_500);
+    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(2_500);
 
     /// The size of each client's own range of element numbers.
     private static final long ELEMENTS_A_CLIENT = 10_000_000;
@@ -47,7 +47,7 @@ final class Work {
     private final Deque<Added> added = new ArrayDeque<>();
     private long nextElement;
 
-    private record Added(Home home, long element) {}
+    private record Added(ElementContainer home, long element) {}
 
     /// A reply, and what it says about whether the command was executed.
     private record Answer(Outcome outcome, long number) {
@@ -60,7 +60,7 @@ final class Work {
         nextElement = (client + 1) * ELEMENTS_A_CLIENT;
     }
 
-    Operation next(NodeConnection connection, Contact contact) {
+    Operation next(NodeConnection connection, ConnectionInfo contact) {
         Verb verb = oneOf(MIX);
         return switch (verb) {
             case ADD -> add(connection, contact);
@@ -76,12 +76,12 @@ final class Work {
         return all.get(random.nextInt(all.size()));
     }
 
-    private Operation add(NodeConnection connection, Contact contact) {
-        Home home = oneOf(List.of(Home.values()));
+    private Operation add(NodeConnection connection, ConnectionInfo contact) {
+        ElementContainer home = oneOf(List.of(ElementContainer.values()));
         long element = nextElement++;
         Operation done = timed(Verb.ADD, home.key, element, contact, () -> {
-            RespReply reply = connection.call(PATIENCE, home.adding(element));
-            return reply instanceof RespReply.IntegerReply(long count) && count == 0 ? Answer.REFUSED : judge(reply);
+            RespReply reply = connection.call(REPLY_TIMEOUT, home.adding(element));
+            return reply instanceof RespReply.IntegerReply(long count) && count == 0 ? Answer.REFUSED : classify(reply);
         });
         if (done.outcome() == Outcome.OK && added.size() < REMEMBERED) {
             added.add(new Added(home, element));
@@ -89,57 +89,57 @@ final class Work {
         return done;
     }
 
-    private Operation remove(NodeConnection connection, Contact contact) {
+    private Operation remove(NodeConnection connection, ConnectionInfo contact) {
         Added old = added.remove();
         List<String> words = old.home().removing(old.element());
-        return timed(Verb.REMOVE, old.home().key, old.element(), contact, () -> ask(connection, words));
+        return timed(Verb.REMOVE, old.home().key, old.element(), contact, () -> execute(connection, words));
     }
 
-    private Operation grow(Verb verb, NodeConnection connection, Contact contact) {
+    private Operation grow(Verb verb, NodeConnection connection, ConnectionInfo contact) {
         GrowingList list = oneOf(List.of(GrowingList.values()));
         long element = verb.isRead() ? 0 : nextElement++;
         List<String> words = verb.isRead() ? list.measuring() : list.appending(element);
         return timed(verb, list.key, element, contact, () -> {
-            Answer length = ask(connection, words);
+            Answer length = execute(connection, words);
             return new Answer(length.outcome(), length.number() / list.unit());
         });
     }
 
-    private Operation queue(Verb verb, NodeConnection connection, Contact contact) {
+    private Operation queue(Verb verb, NodeConnection connection, ConnectionInfo contact) {
         String queue = oneOf(QUEUES);
         long element = verb == Verb.PUSH ? nextElement++ : 0;
         List<String> words =
                 verb == Verb.PUSH ? List.of("RPUSH", queue, String.valueOf(element)) : List.of("LPOP", queue);
-        return timed(verb, queue, element, contact, () -> ask(connection, words));
+        return timed(verb, queue, element, contact, () -> execute(connection, words));
     }
 
-    private Operation count(Verb verb, NodeConnection connection, Contact contact) {
+    private Operation count(Verb verb, NodeConnection connection, ConnectionInfo contact) {
         Counter counter = oneOf(List.of(Counter.values()));
         return timed(
                 verb,
                 counter.object,
                 0,
                 contact,
-                () -> verb.isRead() ? read(connection, counter.reading()) : ask(connection, counter.increasing()));
+                () -> verb.isRead() ? read(connection, counter.reading()) : execute(connection, counter.increasing()));
     }
 
     /// Compare-and-set with WATCH, MULTI and EXEC. It fails if another client writes first.
-    private Operation swap(NodeConnection connection, Contact contact) {
+    private Operation swap(NodeConnection connection, ConnectionInfo contact) {
         String register = oneOf(REGISTERS);
         long element = nextElement++;
         long[] replaced = {0};
         Operation done = timed(Verb.SWAP, register, element, contact, () -> {
-            Answer watched = ask(connection, List.of("WATCH", register));
+            Answer watched = execute(connection, List.of("WATCH", register));
             Answer present = read(connection, List.of("GET", register));
             if (watched.outcome() != Outcome.OK || present.outcome() != Outcome.OK) {
                 return Answer.REFUSED;
             }
             replaced[0] = present.number();
-            if (ask(connection, List.of("MULTI")).outcome() != Outcome.OK) {
+            if (execute(connection, List.of("MULTI")).outcome() != Outcome.OK) {
                 return Answer.REFUSED;
             }
-            ask(connection, List.of("SET", register, String.valueOf(element)));
-            return ask(connection, List.of("EXEC"));
+            execute(connection, List.of("SET", register, String.valueOf(element)));
+            return execute(connection, List.of("EXEC"));
         });
         return new Operation(
                 done.verb(),
@@ -158,7 +158,7 @@ final class Work {
         Answer get() throws IOException;
     }
 
-    private static Operation timed(Verb verb, String object, long element, Contact contact, Call call) {
+    private static Operation timed(Verb verb, String object, long element, ConnectionInfo contact, Call call) {
         long began = System.nanoTime();
         Answer answer;
         try {
@@ -170,12 +170,12 @@ final class Work {
                 verb, object, element, answer.number(), answer.outcome(), began, System.nanoTime(), contact);
     }
 
-    private static Answer ask(NodeConnection connection, List<String> words) throws IOException {
-        return judge(connection.call(PATIENCE, words));
+    private static Answer execute(NodeConnection connection, List<String> words) throws IOException {
+        return classify(connection.call(REPLY_TIMEOUT, words));
     }
 
     /// Classifies a reply. Any error means "not executed", except NOQUORUM, which means an unknown outcome.
-    private static Answer judge(RespReply reply) {
+    private static Answer classify(RespReply reply) {
         return switch (reply) {
             case RespReply.Text _ -> new Answer(Outcome.OK, 0);
             case RespReply.Sequence(List<RespReply> elements) -> {
@@ -191,7 +191,7 @@ final class Work {
 
     /// Runs a read command. A null reply counts as 0.
     private static Answer read(NodeConnection connection, List<String> words) throws IOException {
-        RespReply reply = connection.call(PATIENCE, words);
-        return reply instanceof RespReply.Absent ? new Answer(Outcome.OK, 0) : judge(reply);
+        RespReply reply = connection.call(REPLY_TIMEOUT, words);
+        return reply instanceof RespReply.Absent ? new Answer(Outcome.OK, 0) : classify(reply);
     }
 }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.torture;
 
-import io.redisreplicaset.operator.torture.Client.Way;
+import io.redisreplicaset.operator.torture.Client.Routing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 
 /// The clients of one set during one schedule, and the thread that records its masters meanwhile.
 final class Workload implements AutoCloseable {
-    private static final List<Way> CLIENTS = List.of(
-            Way.FRONT,
-            Way.FRONT,
-            Way.FRONT,
-            Way.FRONT,
-            Way.FRONT,
-            Way.OLD_CONNECTION,
-            Way.OLD_CONNECTION,
-            Way.ONE_NODE,
-            Way.ONE_NODE,
-            Way.ONE_NODE);
+    private static final List<Routing> CLIENTS = List.of(
+            Routing.FRONT,
+            Routing.FRONT,
+            Routing.FRONT,
+            Routing.FRONT,
+            Routing.FRONT,
+            Routing.OLD_CONNECTION,
+            Routing.OLD_CONNECTION,
+            Routing.ONE_NODE,
+            Routing.ONE_NODE,
+            Routing.ONE_NODE);
 
     private final List<Client> clients = new ArrayList<>();
     private volatile boolean isClosed;
@@ -32,7 +32,7 @@ final class Workload implements AutoCloseable {
         Workload workload = new Workload();
         Thread.ofVirtual().name("masterships").start(() -> workload.recordMasters(set, masterships, pollMillis));
         SplittableRandom random = new SplittableRandom(seed);
-        for (Way way : CLIENTS) {
+        for (Routing way : CLIENTS) {
             workload.clients.add(
                     new Client(workload.clients.size(), way, set, masterships, random.split(), pauseMicros));
         }
@@ -44,7 +44,7 @@ final class Workload implements AutoCloseable {
         try {
             while (!isClosed) {
                 long at = System.nanoTime();
-                set.look().ifPresent(look -> masterships.add(at, look));
+                set.sampleMaster().ifPresent(look -> masterships.add(at, look));
                 TimeUnit.MILLISECONDS.sleep(pollMillis);
             }
         } catch (InterruptedException stopped) {

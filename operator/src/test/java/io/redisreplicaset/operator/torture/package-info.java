@@ -26,7 +26,7 @@
 /// | `Checker`, `Sequence`, and one `…Check` per kind of object | pure: the invariants |
 /// | `Violation`, `Explanation`, `LossBound`, `Shrinker` | pure: violations, permitted losses, minimal schedules |
 /// | `SystemUnderTest`, `Tormented` | the systems that can be tested |
-/// | `WantedSet`, `Picture`, `Recoveries`, `Info` | the desired and the observed state of a set |
+/// | `SetManifest`, `Picture`, `Recoveries`, `Info` | the desired and the observed state of a set |
 /// | `LocalSystem`, `LocalCoordinator`, `NodePids` | a set in the local runtime |
 /// | `ClusterSystem` | a set on the development cluster |
 /// | `Links`, `NodeDisk`, `Sandbox`, `Shell` | partitions and disk faults, in the run's own Linux namespaces |

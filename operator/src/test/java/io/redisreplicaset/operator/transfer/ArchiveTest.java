@@ -24,7 +24,7 @@ final class ArchiveTest {
     private Path disk;
 
     private Archive archive() {
-        return new Archive(new FolderStore(store));
+        return new Archive(new DirectoryStore(store));
     }
 
     private TransferResult save(String path, long bytes) throws IOException {

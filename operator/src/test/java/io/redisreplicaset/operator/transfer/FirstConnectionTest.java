@@ -78,7 +78,7 @@ final class FirstConnectionTest {
             Address address = new Address("127.0.0.1", master.getLocalPort());
             BackupSource source = new BackupSource(address, address, Optional.empty(), List.of("password"));
 
-            assertThatThrownBy(() -> source.saveTo(new Archive(new FolderStore(Path.of("unused"))), "a.rdb"))
+            assertThatThrownBy(() -> source.saveTo(new Archive(new DirectoryStore(Path.of("unused"))), "a.rdb"))
                     .hasMessageEndingWith("ERR second connection");
         }
     }

@@ -72,7 +72,7 @@ final class S3StoreIT {
             Files.writeString(secret.resolve(key.getKey()), key.getValue() + "\n");
         }
         Files.writeString(
-                secret.resolve("ca.crt"), Files.readString(server().folder().resolve("certs/public.crt")));
+                secret.resolve("ca.crt"), Files.readString(server().workDirectory().resolve("certs/public.crt")));
     }
 
     private AwsClients clients(
@@ -161,7 +161,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void wrong_keys_and_a_wrong_bucket_are_told_in_the_servers_words_and_without_a_key() throws IOException {
+    void wrong_keys_and_a_wrong_bucket_report_the_server_error_without_a_key() throws IOException {
         Archive stranger =
                 new Archive(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
         Archive elsewhere =
@@ -174,7 +174,7 @@ final class S3StoreIT {
     }
 
     @Test
-    void a_secret_without_a_key_is_told_by_the_keys_name() {
+    void a_key_missing_from_the_secret_is_reported_by_name() {
         assertThatThrownBy(() -> store(Map.of("AWS_ACCESS_KEY_ID", "tester")))
                 .hasMessageEndingWith("has no AWS_SECRET_ACCESS_KEY");
     }

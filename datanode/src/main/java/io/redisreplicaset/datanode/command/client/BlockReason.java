@@ -11,7 +11,7 @@ public sealed interface BlockReason {
 
     /// The condition that a postponed request waits for.
     enum Until {
-        END_OF_TURN,
+        END_OF_ITERATION,
         END_OF_PAUSE,
         /// The request waits until eviction, defragmentation or a running snapshot has freed enough memory.
         MEMORY_IS_FREE,

@@ -277,7 +277,7 @@ public boolean isOnSidePort() { return isOnSidePort; }
 
     public boolean waitsForEndOfIteration() {
         return blockReason instanceof BlockReason.Postponed postponed
-                && postponed.until() == BlockReason.Until.END_OF_TURN;
+                && postponed.until() == BlockReason.Until.END_OF_ITERATION;
     }
 
     public boolean isBlocked() {

@@ -18,7 +18,7 @@ public final class ClientLine {
         Transaction transaction = client.transaction();
         CommandSpec last = client.lastCommand();
         Connection connection = client.connection();
-        int wholeBytes = connection.parsedInputBytes();
+        int parsedBytes = connection.parsedInputBytes();
         long runningBytes = running == null ? 0 : running.rawLength();
         long argumentBytes = running == null ? 0 : running.argumentBytes();
         return "id=" + client.id()
@@ -34,9 +34,9 @@ public final class ClientLine {
                 + " psub=" + client.subscriptions().patterns().size()
                 + " ssub=" + client.subscriptions().shardChannels().size()
                 + " multi=" + (transaction == null ? -1 : transaction.commands().size())
-                + " qbuf=" + (connection.inputBytes() - wholeBytes + runningBytes)
+                + " qbuf=" + (connection.inputBytes() - parsedBytes + runningBytes)
                 + " qbuf-free=" + connection.freeInputBytes()
-                + " argv-mem=" + (wholeBytes + argumentBytes)
+                + " argv-mem=" + (parsedBytes + argumentBytes)
                 + " multi-mem=" + (transaction == null ? 0 : transaction.argumentBytes())
                 // The per-client reply buffer fields are always 0, because all clients share one reply buffer.
                 + " rbs=0 rbp=0 obl=0 oll=0"

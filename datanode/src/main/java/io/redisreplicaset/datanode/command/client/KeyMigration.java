@@ -56,7 +56,7 @@ public final class KeyMigration {
     private final BitSet taken = new BitSet();
     private int answers;
     private @Nullable String refusal;
-    private boolean isRefusedAsWhole;
+    private boolean isRejectedEntirely;
     private @Nullable Failure failure;
     private boolean hasEnded;
 
@@ -109,7 +109,7 @@ public final class KeyMigration {
     /// Records that the target rejected the transfer before any key was sent.
     public void refused(String error) {
         refusal = error;
-        isRefusedAsWhole = true;
+        isRejectedEntirely = true;
     }
 
     public void failed(Failure where) {
@@ -122,7 +122,7 @@ public final class KeyMigration {
     }
 
     public boolean isOver() {
-        return failure != null || isRefusedAsWhole || answers == keys.size();
+        return failure != null || isRejectedEntirely || answers == keys.size();
     }
 
     /// Whether the client no longer waits for this transfer, so that it can be abandoned.

@@ -70,10 +70,10 @@ public final class BlockingKeys {
     /// Marks a modified key as ready if any client is blocked on it.
     public void touched(Database database, byte[] key, int offset, int length) {
         if (!waiting.isEmpty()) {
-            DatabaseKey place =
+            DatabaseKey databaseKey =
                     new DatabaseKey(database.index(), new KeyBytes(Arrays.copyOfRange(key, offset, offset + length)));
-            if (waiting.containsKey(place)) {
-                changed.add(place);
+            if (waiting.containsKey(databaseKey)) {
+                changed.add(databaseKey);
             }
         }
     }
@@ -81,7 +81,7 @@ public final class BlockingKeys {
     /// Marks all of a database's blocking keys as ready, after its contents were replaced.
     void replaced(Database database) {
         waiting.keySet().stream()
-                .filter(place -> place.database() == database.index())
+                .filter(databaseKey -> databaseKey.database() == database.index())
                 .forEach(changed::add);
     }
 
@@ -99,8 +99,8 @@ public final class BlockingKeys {
     /// of its deletion, so one element for 1,000 workers costs one retry.
     ///
     /// @param retry retries one client; it may modify the key and the set of blocked clients
-    public void serve(DatabaseKey place, BooleanSupplier keyExists, Consumer<Client> retry) {
-        WaitQueue line = waiting.get(place);
+    public void serve(DatabaseKey databaseKey, BooleanSupplier keyExists, Consumer<Client> retry) {
+        WaitQueue line = waiting.get(databaseKey);
         if (line == null) {
             return;
         }

@@ -107,14 +107,14 @@ public final class Invalidations {
     }
 
     private void keep(List<KeyBytes> added) {
-        QueryBufferBudget room = clients.queryBufferBudget();
+        QueryBufferBudget heapBudget = clients.queryBufferBudget();
         int kept = 0;
         try {
             for (; kept < added.size(); kept++) {
-                room.keep(added.get(kept));
+                heapBudget.keep(added.get(kept));
             }
         } catch (ErrorReply full) {
-            added.subList(0, kept).forEach(room::free);
+            added.subList(0, kept).forEach(heapBudget::free);
             throw full;
         }
     }

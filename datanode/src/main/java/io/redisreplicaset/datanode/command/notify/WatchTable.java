@@ -45,17 +45,17 @@ public final class WatchTable implements WatchedKeys.Registry {
     }
 
     @Override public Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
-        DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(key));
-        for (Watch watch : watchers.getOrDefault(place, List.of())) {
+        DatabaseKey databaseKey = new DatabaseKey(database.index(), new KeyBytes(key));
+        for (Watch watch : watchers.getOrDefault(databaseKey, List.of())) {
             if (watch.watcher == watcher) {
                 return watch;
             }
         }
-        budget.keep(place.key());
+        budget.keep(databaseKey.key());
         StoredKey stored = database.find(key);
         boolean isExpired = stored != null && stored.isExpired(nowMillis);
-        Watch watch = new Watch(watcher, place.database(), place.key(), isExpired);
-        watchers.computeIfAbsent(place, p -> new ArrayList<>(1)).add(watch);
+        Watch watch = new Watch(watcher, databaseKey.database(), databaseKey.key(), isExpired);
+        watchers.computeIfAbsent(databaseKey, p -> new ArrayList<>(1)).add(watch);
         watcher.keys().add(watch);
         strictWatches += watcher.isStrict() ? 1 : 0;
         return watch;
@@ -69,12 +69,12 @@ public final class WatchTable implements WatchedKeys.Registry {
         for (Watch watch : watcher.keys()) {
             budget.free(watch.key);
             strictWatches -= watcher.isStrict() ? 1 : 0;
-            DatabaseKey place = new DatabaseKey(watch.database, watch.key);
-            List<Watch> watches = watchers.get(place);
+            DatabaseKey databaseKey = new DatabaseKey(watch.database, watch.key);
+            List<Watch> watches = watchers.get(databaseKey);
             if (watches != null) {
                 watches.remove(watch);
                 if (watches.isEmpty()) {
-                    watchers.remove(place);
+                    watchers.remove(databaseKey);
                 }
             }
         }
@@ -94,8 +94,8 @@ public final class WatchTable implements WatchedKeys.Registry {
             return;
         }
         spec.findKeys(request, keyIndex -> {
-            DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(request.bytes(keyIndex)));
-            for (Watch watch : watchers.getOrDefault(place, List.of())) {
+            DatabaseKey databaseKey = new DatabaseKey(database.index(), new KeyBytes(request.bytes(keyIndex)));
+            for (Watch watch : watchers.getOrDefault(databaseKey, List.of())) {
                 if (watch.watcher.isStrict()) {
                     watch.touch();
                 }
@@ -124,10 +124,10 @@ public final class WatchTable implements WatchedKeys.Registry {
     public void replaced(Database before, @Nullable Database after, long nowMillis) {
         waits.replaced(before);
         for (Map.Entry<DatabaseKey, List<Watch>> watcher : watchers.entrySet()) {
-            DatabaseKey place = watcher.getKey();
-            if (place.database() == before.index()) {
-                boolean wasThere = before.find(place.key().bytes()) != null;
-                StoredKey next = after == null ? null : after.find(place.key().bytes());
+            DatabaseKey databaseKey = watcher.getKey();
+            if (databaseKey.database() == before.index()) {
+                boolean wasThere = before.find(databaseKey.key().bytes()) != null;
+                StoredKey next = after == null ? null : after.find(databaseKey.key().bytes());
                 boolean isExpired = next != null && next.isExpired(nowMillis);
                 boolean isGone = next == null || isExpired;
                 watcher.getValue().forEach(watch -> replaced(watch, wasThere, isGone, isExpired));

@@ -74,7 +74,7 @@ final class ArgumentParser {
             return new Shape("pure-token");
         }
         if (!PLAIN_TYPES.contains(type)) {
-            throw wanted("a type");
+            throw syntaxError("a type");
         }
         return new Shape(type);
     }
@@ -112,7 +112,7 @@ final class ArgumentParser {
     private String next(Pattern pattern, String what) {
         Matcher matcher = pattern.matcher(syntax).region(at, syntax.length());
         if (!matcher.lookingAt()) {
-            throw wanted(what);
+            throw syntaxError(what);
         }
         skipTo(matcher.end());
         return matcher.group();
@@ -120,7 +120,7 @@ final class ArgumentParser {
 
     private void require(String sign) {
         if (!takes(sign)) {
-            throw wanted(sign);
+            throw syntaxError(sign);
         }
     }
 
@@ -139,7 +139,7 @@ final class ArgumentParser {
         }
     }
 
-    private IllegalStateException wanted(String what) {
+    private IllegalStateException syntaxError(String what) {
         return new IllegalStateException("expected " + what + " at index " + at + " of the argument syntax " + syntax);
     }
 }

@@ -33,7 +33,7 @@ public enum CommandFlag {
     // Flags specific to this server.
 
     /// A connection or server control command, which runs even while clients are paused.
-    STEERS,
+    RUNS_WHILE_PAUSED,
     /// A transaction control command: inside MULTI it runs immediately instead of being queued.
     TRANSACTION,
     /// EXEC: runs the queued commands, and inherits their flags.
@@ -41,14 +41,14 @@ public enum CommandFlag {
     /// The command needs no memory, or frees more than it allocates.
     FREES_MEMORY,
     /// The command may appear in the replication stream although it changes no data itself, as SELECT does.
-    FRAMES_HISTORY,
+    STREAM_FRAMING,
     /// The command is allowed for a RESP2 client in Pub/Sub subscribed mode.
     SUBSCRIBED,
     /// The command can change this node's replication role, so the writes before and after it may belong to
     /// different replication streams.
     CHANGES_ROLE,
     /// The command is used for health checks (PING). It fails while persistence is failing, so that they notice.
-    TELLS_HEALTH,
+    HEALTH_CHECK,
     /// Runs a script, which may read, write and take long.
     RUNS_SCRIPT,
     /// A script may call it in spite of [#NOSCRIPT] after `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
@@ -70,14 +70,14 @@ public enum CommandFlag {
         return switch (this) {
             case MAY_REPLICATE,
                     TOUCHES_ARBITRARY_KEYS,
-                    STEERS,
+                    RUNS_WHILE_PAUSED,
                     TRANSACTION,
                     EXECUTES,
                     FREES_MEMORY,
-                    FRAMES_HISTORY,
+                    STREAM_FRAMING,
                     SUBSCRIBED,
                     CHANGES_ROLE,
-                    TELLS_HEALTH,
+                    HEALTH_CHECK,
                     RUNS_SCRIPT,
                     FOR_TEST_SCRIPTS -> false;
             default -> true;

@@ -10,5 +10,5 @@ public interface AofHistory extends RdbMetadataSource {
     boolean vouches();
 
     /// Called once the AOF is fsynced up to this commit record, so that a restart would recover at least that much.
-    void stored(AofCommitRecord seal);
+    void stored(AofCommitRecord commitRecord);
 }

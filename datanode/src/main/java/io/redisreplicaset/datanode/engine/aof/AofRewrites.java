@@ -274,7 +274,7 @@ final class AofRewrites {
         }
     }
 
-    private void giveUp(Rewrite rewrite, String trouble) {
+    private void giveUp(Rewrite rewrite, String writeFailure) {
         end(rewrite);
         snapshotScheduler.leave(rewrite);
         if (rewrite.isWritten || rewrite.failure == null) {
@@ -282,7 +282,7 @@ final class AofRewrites {
             ports.worker().execute(rewrite.base::remove);
         }
         if (writer.stage() == Stage.UNLISTED) {
-            writer.awaitBase(trouble);
+            writer.awaitBase(writeFailure);
         }
     }
 

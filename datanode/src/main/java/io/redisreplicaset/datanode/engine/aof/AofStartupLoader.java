@@ -164,15 +164,15 @@ public final class AofStartupLoader implements EventLoopTask {
         };
     }
 
-    private void loaded(Optional<AofCommitRecord> seal) throws IOException {
+    private void loaded(Optional<AofCommitRecord> lastCommit) throws IOException {
         double seconds = (env.clock().nanos() - beganNanos) / 1e9;
         env.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
-        boolean claimsComplete = seal.filter(AofCommitRecord::holdsAllAcks).isPresent();
+        boolean claimsComplete = lastCommit.filter(AofCommitRecord::holdsAllAcks).isPresent();
         isVouchedFor = claimsComplete && !wasDamaged;
         metadata = RdbMetadata.NONE.at(
-                seal.map(at ->
+                lastCommit.map(at ->
                         new ReplicationPosition(new ReplicationId(at.replicationId()), at.offset(), at.database())),
-                seal.map(AofCommitRecord::marker).filter(marker -> !marker.isEmpty()));
+                lastCommit.map(AofCommitRecord::marker).filter(marker -> !marker.isEmpty()));
         listener.began(metadata);
         if (!isOn()) {
             file.ports.snapshotScheduler().register(new ReplacementRdb());
@@ -221,7 +221,7 @@ public final class AofStartupLoader implements EventLoopTask {
         }
 
         @Override
-        public void stored(AofCommitRecord seal) {
+        public void stored(AofCommitRecord lastCommit) {
             // The fsynced position is reported again once membership has started.
         }
     }

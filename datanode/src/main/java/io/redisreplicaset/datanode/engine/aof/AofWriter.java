@@ -240,10 +240,10 @@ final class AofWriter {
 
     private @Nullable AofCommitRecord commitRecord() {
         return history.position()
-                .map(place -> new AofCommitRecord(
-                        place.replicationId().hex(),
-                        place.offset(),
-                        place.streamDatabase(),
+                .map(streamPosition -> new AofCommitRecord(
+                        streamPosition.replicationId().hex(),
+                        streamPosition.offset(),
+                        streamPosition.streamDatabase(),
                         history.marker().orElse(""),
                         history.vouches()))
                 .orElse(null);
@@ -359,8 +359,8 @@ final class AofWriter {
     }
 
     private String policy() {
-        boolean rests = env.settings().isOn(Directives.NO_FSYNC_ON_REWRITE) && isSnapshotRunning.getAsBoolean();
-        return rests ? "no" : env.settings().get(Directives.APPEND_FSYNC);
+        boolean skipsFsync = env.settings().isOn(Directives.NO_FSYNC_ON_REWRITE) && isSnapshotRunning.getAsBoolean();
+        return skipsFsync ? "no" : env.settings().get(Directives.APPEND_FSYNC);
     }
 
     private boolean holdsForSync() {

@@ -47,7 +47,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             Supplier<Engine> engine,
             boolean isMember) {}
 
-    private static final String OF_THE_SET = "a member of a set can only enable or disable the AOF at startup";
+    private static final String FIXED_AT_STARTUP = "a member of a set can only enable or disable the AOF at startup";
 
     private final Environment env; private final NodeStats stats; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits;
     final Ports ports;
@@ -112,7 +112,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         if (ports.isMember) {
             // A replica set member cannot toggle the AOF at runtime: at its next startup it would load a stale AOF as
             // its newest data.
-            throw new ConfigException(OF_THE_SET);
+            throw new ConfigException(FIXED_AT_STARTUP);
         }
         rewrites.cancel("appendonly has changed");
         if (isWanted) {
@@ -141,7 +141,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         }
         if (writer.stage() == Stage.OFF) {
             if (ports.isMember) {
-                throw new ErrorReply("ERR appendonly is off, and " + OF_THE_SET);
+                throw new ErrorReply("ERR appendonly is off, and " + FIXED_AT_STARTUP);
             }
             writer.directory(configuredDirectory());
         }

@@ -89,10 +89,10 @@ final class PartReplay {
 
     Optional<AofCommitRecord> preambleCommitRecord() {
         return metadata.position()
-                .map(place -> new AofCommitRecord(
-                        place.replicationId().hex(),
-                        place.offset(),
-                        place.streamDatabase(),
+                .map(streamPosition -> new AofCommitRecord(
+                        streamPosition.replicationId().hex(),
+                        streamPosition.offset(),
+                        streamPosition.streamDatabase(),
                         metadata.marker().orElse(""),
                         false));
     }
@@ -170,7 +170,7 @@ final class PartReplay {
 
     private void requireMemory() throws Failure {
         Keyspace keyspace = dataset.keyspace();
-        while (keyspace.memory().usedBytes() > loadBudget.mostBytes()) {
+        while (keyspace.memory().usedBytes() > loadBudget.hardLimitBytes()) {
             if (!keyspace.hasPendingLazyFree() || keyspace.memory().hasSnapshot()) {
                 throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
             }
@@ -189,12 +189,12 @@ final class PartReplay {
         if (failed.error().startsWith("ERR unknown command")) {
             throw new Failure("Unknown" + what, false);
         }
-        String complaint = "Failed" + what + ": " + failed.error();
+        String message = "Failed" + what + ": " + failed.error();
         if (stopsAtFailure || !failed.isDivergence()) {
-            throw new Failure(complaint, failed.lackedMemory());
+            throw new Failure(message, failed.lackedMemory());
         }
         if (failures++ < FAILURES_LOGGED) {
-            env.log().warning(complaint + ". Skipping the command");
+            env.log().warning(message + ". Skipping the command");
         }
     }
 
@@ -204,7 +204,7 @@ final class PartReplay {
 
     long nanosUntilNextRun(long nowNanos) {
         if (snapshot != null) {
-            return snapshot.wantsTurnWithinNanos(nowNanos);
+            return snapshot.nanosUntilNextRun(nowNanos);
         }
         return blocks.hasBlock() || blocks.isOver() ? 0 : Long.MAX_VALUE;
     }

@@ -78,30 +78,30 @@ public final class BlockedClients {
         }
         isServing = true;
         try {
-            for (BlockingKeys.DatabaseKey place = waits.nextChanged(); place != null; place = waits.nextChanged()) {
-                serve(place);
+            for (BlockingKeys.DatabaseKey databaseKey = waits.nextChanged(); databaseKey != null; databaseKey = waits.nextChanged()) {
+                serve(databaseKey);
             }
         } finally {
             isServing = false;
         }
     }
 
-    private void serve(BlockingKeys.DatabaseKey place) {
-        waits.serve(place, () -> keyExists(place), client -> {
+    private void serve(BlockingKeys.DatabaseKey databaseKey) {
+        waits.serve(databaseKey, () -> keyExists(databaseKey), client -> {
             if (isBlocked(client) && !client.isClosing()) {
-                retry(client, place);
+                retry(client, databaseKey);
             }
         });
     }
 
-    private boolean keyExists(BlockingKeys.DatabaseKey place) {
-        return keyspace.database(place.database()).find(place.key().bytes()) != null;
+    private boolean keyExists(BlockingKeys.DatabaseKey databaseKey) {
+        return keyspace.database(databaseKey.database()).find(databaseKey.key().bytes()) != null;
     }
 
     @SuppressWarnings("ReferenceEquality") // the same BlockReason instance means that the client is still blocked
-    private void retry(Client client, BlockingKeys.DatabaseKey place) {
+    private void retry(Client client, BlockingKeys.DatabaseKey databaseKey) {
         deadlines.remove(client);
-        BlockReason.ForKeys wait = client.retry(place.key());
+        BlockReason.ForKeys wait = client.retry(databaseKey.key());
         begin(client);
         dispatcher.run(client, wait.request(), reply);
         client.endRetry();

@@ -56,16 +56,16 @@ public final class ClientHandoff {
                 // The next master accepts a few clients at a time, so idle ones go last.
                 .sorted(Comparator.comparing(ClientHandoff::isIdle))
                 .toList();
-        int carried = 0;
+        int handedOff = 0;
         for (Client client : leaving) {
             Optional<byte[]> state = SerializedSession.of(client, writePath.stream(), writePath.mastership(), held.get(client));
             Optional<ByteBuffer> waiting = bytesOfWaitingRequest(client);
             if (state.isPresent() && waiting.isPresent() && client.connection().handOff(state.get(), waiting.get())) {
-                carried++;
+                handedOff++;
             }
         }
         clientState.pubSub().recent().forget();
-        log.notice("Clients handed off to the next master: " + carried);
+        log.notice("Clients handed off to the next master: " + handedOff);
     }
 
     private static boolean canHandOff(Client client) {

@@ -18,19 +18,19 @@ public final class IsolatedClients {
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
     private final ReplyGate replyGate; private final ClientRegistry clients;
-    private final ServerState circumstances;
+    private final ServerState serverState;
     private final BlockedClients blocked;
     private long nextNanos = Long.MIN_VALUE;
 
-    public IsolatedClients(ReplyGate replyGate, ClientRegistry clients, ServerState circumstances, BlockedClients blocked) {
+    public IsolatedClients(ReplyGate replyGate, ClientRegistry clients, ServerState serverState, BlockedClients blocked) {
         this.replyGate = replyGate; this.clients = clients;
-        this.circumstances = circumstances;
+        this.serverState = serverState;
         this.blocked = blocked;
     }
 
     public void tick(long nowNanos) {
         if (nowNanos >= nextNanos
-                && circumstances.gate().readVerdict(nowNanos) instanceof WriteVerdict.Refuse(String error)) {
+                && serverState.gate().readVerdict(nowNanos) instanceof WriteVerdict.Refuse(String error)) {
             nextNanos = nowNanos + PERIOD_NANOS;
             blocked.disconnectAll(error);
             List<Client> listeners = clients.all().stream()

@@ -119,7 +119,7 @@ public final class ParkedClients {
             case null -> remove(client);
             case BlockReason.Postponed(Request request, var _, BlockReason.Until until) -> {
                 boolean isDue = switch (until) {
-                    case END_OF_TURN -> true;
+                    case END_OF_ITERATION -> true;
                     case END_OF_PAUSE -> isPauseOver(nowNanos);
                     case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(request);
                     case REPLIES_HAVE_LEFT -> mayResume(client);

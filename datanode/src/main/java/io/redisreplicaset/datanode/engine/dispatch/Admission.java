@@ -46,9 +46,9 @@ public final class Admission {
     private boolean hadMemory = true;
 
     /// @param evictIfNeeded evicts keys if needed, and returns whether the data set may grow
-    public Admission(ServerState circumstances, LoadProgress loadProgress, WritePath writePath, MemoryLimits memoryLimits, AccessControl access, BooleanSupplier evictIfNeeded) {
+    public Admission(ServerState serverState, LoadProgress loadProgress, WritePath writePath, MemoryLimits memoryLimits, AccessControl access, BooleanSupplier evictIfNeeded) {
         this.writePath = writePath;
-        this.now = circumstances;
+        this.now = serverState;
         this.access = access;
         this.journal = writePath.aofBuffer();
         this.backPressure = writePath.backPressure();
@@ -90,7 +90,7 @@ public final class Admission {
         }
         boolean writes = flags.has(CommandFlag.WRITE);
         // PING also fails on a disk error, so that health checks see the problem.
-        if (spec.has(CommandFlag.TELLS_HEALTH)) {
+        if (spec.has(CommandFlag.HEALTH_CHECK)) {
             requireDisk();
         }
         if (writes) {
@@ -287,7 +287,7 @@ public final class Admission {
     /// Replicated commands skip all checks, so only data commands and framing such as MULTI are accepted from the
     /// upstream, and no admin commands or commands with a deferred reply.
     private static void requireReplicable(EffectiveFlags flags) {
-        if (!flags.isData() && !flags.has(CommandFlag.FRAMES_HISTORY)) {
+        if (!flags.isData() && !flags.has(CommandFlag.STREAM_FRAMING)) {
             throw new ErrorReply("ERR '" + flags.spec().name() + "' is not allowed in the replication stream");
         }
     }

@@ -42,7 +42,7 @@ public final class Dispatcher {
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
-    private final OutputBufferBudget outputRoom;
+    private final OutputBufferBudget outputBudget;
     private final PauseGate pause;
     private final Monitors monitors; private final CommandTimeLimit timeLimit;
     private final Clock clock;
@@ -96,7 +96,7 @@ public final class Dispatcher {
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = propagation;
-        this.outputRoom = memoryLimits.outputBudget();
+        this.outputBudget = memoryLimits.outputBudget();
         this.pause = pause;
         this.monitors = monitors;
         this.clock = clock;
@@ -174,8 +174,8 @@ public final class Dispatcher {
             }
             BlockReason.Until until = postponement(client, flags, request);
             if (until != null) {
-                QueryBufferBudget room = node.clients().queryBufferBudget();
-                client.block(new BlockReason.Postponed(room.keep(request), room, until));
+                QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
+                client.block(new BlockReason.Postponed(queryBudget.keep(request), queryBudget, until));
                 return;
             }
             if (flags.isQueued()) {
@@ -237,7 +237,7 @@ public final class Dispatcher {
             return BlockReason.Until.END_OF_PAUSE;
         }
         if (scriptYield.holds(client, spec)) {
-            return BlockReason.Until.END_OF_TURN;
+            return BlockReason.Until.END_OF_ITERATION;
         }
         if (scriptYield.isActive() && !spec.has(CommandFlag.ALLOW_BUSY)) {
             // EXEC also gets -BUSY, although its commands were queued before the script began.
@@ -246,7 +246,7 @@ public final class Dispatcher {
         if (admission.isParked(client, flags, burst.lastNanos)) {
             return BlockReason.Until.END_OF_PAUSE;
         }
-        if (mayWait(client, spec) && !client.isRetrying() && outputRoom.postpones(client, flags.isData())) {
+        if (mayWait(client, spec) && !client.isRetrying() && outputBudget.postpones(client, flags.isData())) {
             return BlockReason.Until.REPLIES_HAVE_LEFT;
         }
         if (mayWrite(flags)
@@ -256,14 +256,14 @@ public final class Dispatcher {
                 && memoryLimits.writeThrottle().holds(request)) {
             return BlockReason.Until.MEMORY_IS_FREE;
         }
-        return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_TURN : null;
+        return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_ITERATION : null;
     }
 
     private static boolean mayWait(Client client, CommandSpec spec) {
         return !client.isReplica()
                 && !client.isUpstream()
                 && !spec.has(CommandFlag.NO_AUTH)
-                && !spec.has(CommandFlag.STEERS);
+                && !spec.has(CommandFlag.RUNS_WHILE_PAUSED);
     }
 
     private static boolean mayWrite(EffectiveFlags flags) {
@@ -372,9 +372,9 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
     /// client will be disconnected anyway. Writes always finish, and later push messages are not subject to this
     /// cap.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
-        boolean mayBeGivenUp =
+        boolean mayAbort =
                 in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(reply);
-        reply.begin(mayBeGivenUp ? maxOutputBytes : Integer.MAX_VALUE);
+        reply.begin(mayAbort ? maxOutputBytes : Integer.MAX_VALUE);
         try {
             handler.run(in);
         } finally {

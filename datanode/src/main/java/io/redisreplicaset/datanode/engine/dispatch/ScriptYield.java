@@ -47,7 +47,7 @@ public void holdClients(boolean holds) { holdsClients = holds; }
 /// internal traffic.
 boolean holds(Client client, CommandSpec spec) {
 if (!isActive() || !holdsClients || client.isReplica() || client.isUpstream()) { return false; }
-boolean isInternal = client.isControl() || spec.has(CommandFlag.NO_AUTH) || spec.has(CommandFlag.STEERS);
+boolean isInternal = client.isControl() || spec.has(CommandFlag.NO_AUTH) || spec.has(CommandFlag.RUNS_WHILE_PAUSED);
 return !isInternal || !spec.has(CommandFlag.ALLOW_BUSY); }
 
 /// Serves other connections, then returns to the script. Only the node's role may have changed meanwhile.

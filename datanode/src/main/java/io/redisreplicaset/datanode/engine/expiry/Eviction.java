@@ -83,17 +83,17 @@ public final class Eviction {
     ///
     /// @return false if memory is over the limit and no key is evictable
     public boolean evictIfNeeded() {
-        boolean hasRoom = true;
+        boolean hasMemory = true;
         isBehind = false;
         if (use.isOverLimit()) {
-            hasRoom = deletionsSuspended.getAsBoolean() || evict();
-            use.full(!hasRoom);
+            hasMemory = deletionsSuspended.getAsBoolean() || evict();
+            use.full(!hasMemory);
             stats.excess(use.isOverLimit(), clock.nanos());
         } else if (stats.isInExcess()) {
             stats.excess(false, clock.nanos());
         }
         throttle.evicting(isBehind);
-        return hasRoom;
+        return hasMemory;
     }
 
     /// Whether [#evictIfNeeded] ran out of time and should continue immediately. It does not during a load, or while

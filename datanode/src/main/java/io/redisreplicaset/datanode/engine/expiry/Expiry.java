@@ -300,7 +300,7 @@ public final class Expiry implements KeyLookup, InfoSource {
             }
         }
         int cursor = cursors[database];
-        for (int looked = 0; looked < KEYS_PER_ROUND && keys.size() > 0; looked++) {
+        for (int scanned = 0; scanned < KEYS_PER_ROUND && keys.size() > 0; scanned++) {
             if (cursor >= keys.end()) {
                 cursor = 0;
             }

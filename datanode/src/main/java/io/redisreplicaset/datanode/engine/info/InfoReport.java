@@ -330,8 +330,8 @@ public final class InfoReport {
         long now = env.clock().unixMillis();
         long total = 0;
         int count = 0;
-        for (int place = 0; place < 16; place++) {
-            StoredKey key = database.expiring().at(place);
+        for (int slot = 0; slot < 16; slot++) {
+            StoredKey key = database.expiring().at(slot);
             if (key != null && key.expireAtMillis() > now) {
                 total += key.expireAtMillis() - now;
                 count++;

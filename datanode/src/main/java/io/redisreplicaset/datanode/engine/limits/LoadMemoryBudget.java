@@ -6,8 +6,9 @@ import java.util.Locale;
 ///
 /// @param usedBytes the memory used by the current data set
 /// @param maxBytes the effective `maxmemory`
-/// @param mostBytes the largest data set that the process can safely hold: a load may exceed `maxmemory`, as in Redis
-public record LoadMemoryBudget(long usedBytes, long maxBytes, long mostBytes) {
+/// @param hardLimitBytes the largest data set that the process can safely hold: a load may exceed `maxmemory`, as in
+///     Redis
+public record LoadMemoryBudget(long usedBytes, long maxBytes, long hardLimitBytes) {
     /// Whether `bytes` fit alongside the current data within `maxmemory`, which leaves snapshots their headroom.
     public boolean fitsAlongside(long bytes) {
         return bytes <= maxBytes - usedBytes;
@@ -17,9 +18,9 @@ public record LoadMemoryBudget(long usedBytes, long maxBytes, long mostBytes) {
     ///
     /// @param neededBytes the estimated total size of the data set
     public String refusal(long neededBytes) {
-        return "the data needs " + (neededBytes > mostBytes ? "about " + megabytes(neededBytes) : "more memory")
-                + ", and this node has " + megabytes(mostBytes) + " for it. Raise " + MemoryBudget.LIMIT_NAME
-                + " to at least " + MemoryBudget.limitMibFor(Math.max(neededBytes, mostBytes)) + "Mi";
+        return "the data needs " + (neededBytes > hardLimitBytes ? "about " + megabytes(neededBytes) : "more memory")
+                + ", and this node has " + megabytes(hardLimitBytes) + " for it. Raise " + MemoryBudget.LIMIT_NAME
+                + " to at least " + MemoryBudget.limitMibFor(Math.max(neededBytes, hardLimitBytes)) + "Mi";
     }
 
     private static String megabytes(long bytes) {

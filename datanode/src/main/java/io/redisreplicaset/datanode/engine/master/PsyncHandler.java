@@ -94,9 +94,9 @@ public final class PsyncHandler {
     private void beginFullSync(Invocation in, ReplicaPeer peer, boolean bySync, PsyncVerdict.Reason why) {
         ReplicaHello hello = peer.hello;
         if (hello != null) {
-            boolean saysWhere = !bySync && !in.is(1, "?");
+            boolean hasOffset = !bySync && !in.is(1, "?");
             Optional<String> refusal =
-                    membership.refusalOfFullSync(hello, saysWhere ? in.request().asLong(2) - 1 : -1);
+                    membership.refusalOfFullSync(hello, hasOffset ? in.request().asLong(2) - 1 : -1);
             if (refusal.isPresent()) {
                 log.warning("Full sync refused to replica " + peer.name() + ": " + refusal.get());
                 throw new ErrorReply(refusal.get());

@@ -26,9 +26,9 @@ final class ReplicaGroup {
 
     void add(Environment env, NodeStats stats, ReplicaPeer replica, boolean isSentWhileWritten) {
         // The empty callback only wakes the main thread, which then continues the transfer.
-        FullSyncTransfer copy = new FullSyncTransfer(env, stats, replica, file.tail(() -> {}), isSentWhileWritten);
-        replica.setTransfer(copy);
-        underWay.add(copy);
+        FullSyncTransfer fullSync = new FullSyncTransfer(env, stats, replica, file.tail(() -> {}), isSentWhileWritten);
+        replica.setTransfer(fullSync);
+        underWay.add(fullSync);
     }
 
     List<FullSyncTransfer> transfers() {
@@ -39,15 +39,15 @@ final class ReplicaGroup {
     /// (false).
     long count(boolean sentWhileWritten) {
         return underWay.stream()
-                .filter(copy -> copy.isSentWhileWritten() == sentWhileWritten)
+                .filter(fullSync -> fullSync.isSentWhileWritten() == sentWhileWritten)
                 .count();
     }
 
-    void remove(FullSyncTransfer copy, boolean isSent) {
-        copy.close();
-        underWay.remove(copy);
+    void remove(FullSyncTransfer fullSync, boolean isSent) {
+        fullSync.close();
+        underWay.remove(fullSync);
         if (isSent) {
-            served.add(copy.replica());
+            served.add(fullSync.replica());
         }
     }
 
@@ -58,6 +58,6 @@ final class ReplicaGroup {
 
     /// Whether the replication stream after the snapshot is still retained, so that another replica can join.
     boolean keepsStream() {
-        return underWay.stream().anyMatch(copy -> copy.replica().cursor() != null);
+        return underWay.stream().anyMatch(fullSync -> fullSync.replica().cursor() != null);
     }
 }

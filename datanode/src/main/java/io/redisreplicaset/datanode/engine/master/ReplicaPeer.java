@@ -70,8 +70,8 @@ public final class ReplicaPeer {
         return transfer;
     }
 
-    void setTransfer(@Nullable FullSyncTransfer itsCopy) {
-        transfer = itsCopy;
+    void setTransfer(@Nullable FullSyncTransfer newTransfer) {
+        transfer = newTransfer;
     }
 
     /// Null until the replica has sent PSYNC or SYNC.

@@ -48,7 +48,7 @@ public final class ReplicaRegistry {
     /// The replicas whose PSYNC or SYNC was accepted.
     private final List<ReplicaPeer> attached = new ArrayList<>();
 
-    private Consumer<FullSyncTransfer> abandonedTransferListener = copy -> {};
+    private Consumer<FullSyncTransfer> abandonedTransferListener = fullSync -> {};
     private long emptySinceNanos;
     private long awaitedOffset;
     private long pumpedOffset;
@@ -102,10 +102,10 @@ public final class ReplicaRegistry {
             return;
         }
         peer.releaseCursor();
-        FullSyncTransfer copy = peer.transfer();
-        if (copy != null) {
+        FullSyncTransfer fullSync = peer.transfer();
+        if (fullSync != null) {
             peer.setTransfer(null);
-            abandonedTransferListener.accept(copy);
+            abandonedTransferListener.accept(fullSync);
         }
         if (attached.isEmpty()) {
             emptySinceNanos = env.clock().nanos();
@@ -284,7 +284,7 @@ public final class ReplicaRegistry {
         for (ReplicaPeer peer : List.copyOf(attached)) {
             switch (peer.due(timeoutNanos, nowNanos)) {
                 case NOTHING -> {}
-                case SIGN_OF_LIFE -> peer.client().connection().send(EMPTY_LINE, 0, EMPTY_LINE.length);
+                case SEND_KEEPALIVE -> peer.client().connection().send(EMPTY_LINE, 0, EMPTY_LINE.length);
                 case TIMED_OUT_IN_FULL_SYNC -> {
                     env.log().warning("Disconnecting timedout replica (full sync): " + peer.name());
                     drop(peer);
@@ -306,9 +306,9 @@ public final class ReplicaRegistry {
     /// Enforces the buffer limit before the stream grows. The next tick may be too late: one iteration's writes can
     /// exhaust the buffers, which ends the process.
     private void keepWithinBuffers() {
-        long mostBytes = memoryLimits.use().bufferLimits().outputBytes();
+        long limitBytes = memoryLimits.use().bufferLimits().outputBytes();
         for (int i = attached.size() - 1; i >= 0; i--) {
-            if (attached.get(i).heldBytes() > mostBytes) {
+            if (attached.get(i).heldBytes() > limitBytes) {
                 dropOverLimit(attached.get(i));
             }
         }
@@ -335,10 +335,10 @@ public final class ReplicaRegistry {
         drop(peer);
     }
 
-    private static OutputLimitWatch.Limits limits(Settings settings, long mostBytes) {
+    private static OutputLimitWatch.Limits limits(Settings settings, long limitBytes) {
         OutputLimits.Limit limit = settings.get(Directives.OUTPUT_LIMITS).replica();
         return new OutputLimitWatch.Limits(
-                limit.hardBytes() == 0 ? mostBytes : Math.min(limit.hardBytes(), mostBytes),
+                limit.hardBytes() == 0 ? limitBytes : Math.min(limit.hardBytes(), limitBytes),
                 limit.softBytes(),
                 limit.softSeconds() * NANOS_PER_SECOND,
                 settings.whole(Directives.REPL_BACKLOG_BYTES));

@@ -162,14 +162,14 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     /// Redis's test suite waits for these log lines. They name a pid although nothing is forked.
-    private void announce(long whileWritten, long whenWhole) {
+    private void announce(long whileWritten, long diskBased) {
         if (whileWritten > 0) {
             env.log()
                     .notice("Background RDB transfer started by pid "
                             + ProcessHandle.current().pid() + " to " + whileWritten + " replicas");
         }
-        if (whenWhole > 0) {
-            env.log().notice("Starting a disk-based full sync for " + whenWhole + " replicas");
+        if (diskBased > 0) {
+            env.log().notice("Starting a disk-based full sync for " + diskBased + " replicas");
         }
     }
 
@@ -191,10 +191,10 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     @Override
     public void written() {
-        long whenWhole = present == null ? 0 : present.count(false);
+        long diskBased = present == null ? 0 : present.count(false);
         present = null;
-        if (whenWhole > 0) {
-            env.log().notice("Full sync: RDB file written, sending it to " + whenWhole + " replicas");
+        if (diskBased > 0) {
+            env.log().notice("Full sync: RDB file written, sending it to " + diskBased + " replicas");
         }
     }
 
@@ -218,9 +218,9 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     private void giveUp(ReplicaGroup group, String why) {
         env.log().warning("Full sync aborted: " + why);
-        for (FullSyncTransfer copy : group.transfers()) {
-            if (!copy.isFullyWritten()) {
-                roster.drop(copy.replica());
+        for (FullSyncTransfer fullSync : group.transfers()) {
+            if (!fullSync.isFullyWritten()) {
+                roster.drop(fullSync.replica());
             }
         }
     }
@@ -229,14 +229,14 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     private void advanceTransfers() {
         for (ReplicaGroup group : List.copyOf(groups)) {
-            for (FullSyncTransfer copy : group.transfers()) {
-                String failure = copy.failure();
+            for (FullSyncTransfer fullSync : group.transfers()) {
+                String failure = fullSync.failure();
                 if (failure != null) {
                     env.log().warning("Full sync aborted: " + failure);
-                    roster.drop(copy.replica());
-                } else if (copy.sendAvailable()) {
-                    end(group, copy, true);
-                    sent(copy.replica());
+                    roster.drop(fullSync.replica());
+                } else if (fullSync.sendAvailable()) {
+                    end(group, fullSync, true);
+                    sent(fullSync.replica());
                 }
             }
         }
@@ -260,17 +260,17 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     /// Cancels the RDB transfer of a disconnected replica.
-    private void cancelTransfer(FullSyncTransfer copy) {
+    private void cancelTransfer(FullSyncTransfer fullSync) {
         for (ReplicaGroup group : List.copyOf(groups)) {
-            if (group.transfers().contains(copy)) {
-                end(group, copy, false);
+            if (group.transfers().contains(fullSync)) {
+                end(group, fullSync, false);
             }
         }
     }
 
-    private void end(ReplicaGroup group, FullSyncTransfer copy, boolean isSent) {
-        group.remove(copy, isSent);
-        if (copy.isSentWhileWritten() && group.count(true) == 0) {
+    private void end(ReplicaGroup group, FullSyncTransfer fullSync, boolean isSent) {
+        group.remove(fullSync, isSent);
+        if (fullSync.isSentWhileWritten() && group.count(true) == 0) {
             announceEnd(group);
         }
         if (group.transfers().isEmpty()) {

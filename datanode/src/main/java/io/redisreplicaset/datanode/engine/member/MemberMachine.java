@@ -157,7 +157,7 @@ final class MemberMachine {
     private StatusSnapshot takeSnapshot(long nowNanos) {
         diagnostics.busy().markResponsive(nowNanos);
         MetaQueue promises = disk();
-        String trouble = promises.lastError().isEmpty() ? ports().saves().lastError() : promises.lastError();
+        String diskError = promises.lastError().isEmpty() ? ports().saves().lastError() : promises.lastError();
         MembershipStatus status = membership().status(nowNanos);
         scratch.clear();
         MemberStatus.write(
@@ -168,7 +168,7 @@ final class MemberMachine {
                 ports().replication(),
                 new DiskReport(
                         promises.canPromise(),
-                        trouble,
+                        diskError,
                         membership().awaitsDisk(),
                         lacksBase(),
                         ports().saves().savedPercent(),
@@ -214,7 +214,7 @@ final class MemberMachine {
                 ports().clients().dropClients(error);
             }
             case Effect.HandOffClients(String error) -> {
-                ports().clients().carryClients();
+                ports().clients().handOffToNextMaster();
                 applyEffects(new Effect.DropClients(error));
             }
             case Effect.CloseUpstream() -> ports().replication().closeUpstream();
@@ -229,7 +229,7 @@ final class MemberMachine {
             case Effect.ExchangeHeartbeats(var peers) -> ports().heartbeats().exchangeWith(peers);
             case Effect.SaveSnapshot() -> save();
             case Effect.Notify(StatusEvent event) -> announce(event);
-            case Effect.Log(ClientStatusMessage news) -> env.log().notice(news.message());
+            case Effect.Log(ClientStatusMessage logEntry) -> env.log().notice(logEntry.message());
         }
     }
 

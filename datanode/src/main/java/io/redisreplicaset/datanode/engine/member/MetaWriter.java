@@ -71,11 +71,11 @@ final class MetaWriter {
 
     /// After a new RDB save error, tests whether `node.meta` is still writable. It is on a full disk, but not on a
     /// failed one.
-    void onSaveResult(String trouble) {
-        if (!trouble.isEmpty() && !trouble.equals(lastSaveError)) {
+    void onSaveResult(String diskError) {
+        if (!diskError.isEmpty() && !diskError.equals(lastSaveError)) {
             queue.suspectDisk();
         }
-        lastSaveError = trouble;
+        lastSaveError = diskError;
     }
 
     private void begin() {
@@ -117,14 +117,14 @@ final class MetaWriter {
     }
 
     private void logErrorChange() {
-        String trouble = queue.lastError();
-        if (!trouble.equals(loggedError)) {
+        String diskError = queue.lastError();
+        if (!diskError.equals(loggedError)) {
             log.warning(
-                    trouble.isEmpty()
+                    diskError.isEmpty()
                             ? "node.meta is writable again"
                             : "node.meta can't be written, so this node can't vote in a failover; retrying: "
-                                    + trouble);
-            loggedError = trouble;
+                                    + diskError);
+            loggedError = diskError;
         }
     }
 }

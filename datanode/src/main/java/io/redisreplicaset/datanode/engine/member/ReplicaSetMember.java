@@ -67,7 +67,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
         /// Hands client sessions off to the next master: see
         /// [io.redisreplicaset.datanode.engine.Engine#handOffClients].
-        void carryClients();
+        void handOffToNextMaster();
     }
 
     private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState;

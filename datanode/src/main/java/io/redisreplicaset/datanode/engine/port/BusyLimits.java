@@ -72,9 +72,9 @@ public long commandMillis() { return busyMillis - detectionMillis / 4; }
     /// Why the script must be killed now; empty if it may continue.
     ///
     /// @param ranMillis since the first script of its request began
-    public Optional<Kill> killReason(long ranMillis, boolean hasWritten, MemberState standing) {
+    public Optional<Kill> killReason(long ranMillis, boolean hasWritten, MemberState memberState) {
         if (hasWritten) {
-            if (standing.isReplaced()) {
+            if (memberState.isReplaced()) {
                 return Optional.of(Kill.REPLACED);
             }
             boolean isAbandoned = ranMillis >= busyMillis + Math.max(busyMillis, MIN_FAILOVER_MILLIS);
@@ -83,10 +83,10 @@ public long commandMillis() { return busyMillis - detectionMillis / 4; }
         if (ranMillis >= busyMillis) {
             return Optional.of(Kill.TIMEOUT);
         }
-        if (standing.isFenced()) {
+        if (memberState.isFenced()) {
             return Optional.of(Kill.FENCED);
         }
-        return standing.stalledMillis() >= stallMillis() ? Optional.of(Kill.STALL) : Optional.empty();
+        return memberState.stalledMillis() >= stallMillis() ? Optional.of(Kill.STALL) : Optional.empty();
     }
 
     /// Whether the killed script is to blame: it ran for at least half the time limit itself. Earlier scripts in

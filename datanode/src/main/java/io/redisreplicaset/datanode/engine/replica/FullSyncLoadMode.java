@@ -28,7 +28,7 @@ enum FullSyncLoadMode {
     /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]
     /// @param failedBeside whether the last attempt to load next to the old data ran out of memory
     static FullSyncLoadMode of(boolean mustKeepData, long copyBytes, boolean failedBeside, LoadMemoryBudget budget) {
-        if (copyBytes > budget.mostBytes()) {
+        if (copyBytes > budget.hardLimitBytes()) {
             return NOWHERE;
         }
         if (!mustKeepData) {

@@ -279,8 +279,8 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     }
 
     @Override
-    public long wantsTurnWithinNanos(long nowNanos) {
+    public long nanosUntilNextRun(long nowNanos) {
         SnapshotLoad loading = load;
-        return loading == null ? Long.MAX_VALUE : loading.wantsTurnWithinNanos(nowNanos);
+        return loading == null ? Long.MAX_VALUE : loading.nanosUntilNextRun(nowNanos);
     }
 }

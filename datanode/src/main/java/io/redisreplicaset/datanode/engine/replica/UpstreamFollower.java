@@ -289,7 +289,7 @@ public final class UpstreamFollower {
             UpstreamConnection open = mine;
             if (open != null && isPresent()) {
                 feed(new LinkEvent.Opened(
-                        sink.handshakeParameters(writer.handshakeParameters(open)), sink.request(), asker()));
+                        sink.handshakeParameters(writer.handshakeParameters(open)), sink.request(), requesterRole()));
             }
         }
 
@@ -429,9 +429,9 @@ public final class UpstreamFollower {
         UpstreamStream running = stream;
         if (running != null) {
             running.take(bytes, at, to);
-            UpstreamStream.ApplyError obstacle = running.applyError();
-            if (obstacle != null) {
-                closeOnError(obstacle);
+            UpstreamStream.ApplyError streamError = running.applyError();
+            if (streamError != null) {
+                closeOnError(streamError);
             }
         }
         if (writer.isAckWanted()) {
@@ -440,18 +440,18 @@ public final class UpstreamFollower {
         return to - at;
     }
 
-    private void closeOnError(UpstreamStream.ApplyError obstacle) {
-        switch (obstacle.kind()) {
+    private void closeOnError(UpstreamStream.ApplyError streamError) {
+        switch (streamError.kind()) {
             case FOREIGN_MARKER -> {}
             case REFUSED -> sink.failed(false);
             case HALF_APPLIED -> sink.failed(true);
         }
-        feed(new LinkEvent.ApplyFailed(obstacle.what()));
+        feed(new LinkEvent.ApplyFailed(streamError.what()));
     }
 
     /// Whether this node sends PSYNC as a replica, a former master, or a master running FAILOVER. A replica set
     /// member never counts as a former master: the operator assigns its upstream, and epochs validate that.
-    private LinkEvent.RequesterRole asker() {
+    private LinkEvent.RequesterRole requesterRole() {
         if (handsOver) {
             return LinkEvent.RequesterRole.RESIGNING_MASTER;
         }
@@ -551,10 +551,10 @@ public final class UpstreamFollower {
         writer.sendRelayed(connection);
     }
 
-    public long wantsTurnWithinNanos(long nowNanos) {
+    public long nanosUntilNextRun(long nowNanos) {
         long nanos =
                 link.retryAtNanos() == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, link.retryAtNanos() - nowNanos);
         UpstreamLoad running = load;
-        return running == null ? nanos : Math.min(nanos, running.wantsTurnWithinNanos(nowNanos));
+        return running == null ? nanos : Math.min(nanos, running.nanosUntilNextRun(nowNanos));
     }
 }

@@ -60,5 +60,5 @@ public interface UpstreamLoad {
     /// Why the load failed or was rejected.
     String failure();
 
-    long wantsTurnWithinNanos(long nowNanos);
+    long nanosUntilNextRun(long nowNanos);
 }

@@ -108,7 +108,7 @@ final class UpstreamMemberLoad implements UpstreamLoad {
             while (progress == RdbReader.Progress.RECORD && !head.isOver) {
                 progress = reader.advance();
             }
-            return progress != RdbReader.Progress.HUNGRY;
+            return progress != RdbReader.Progress.NEEDS_INPUT;
         } catch (RdbFormatException _) {
             return true; // the real loader will report the same error
         }
@@ -167,8 +167,8 @@ final class UpstreamMemberLoad implements UpstreamLoad {
     }
 
     @Override
-    public long wantsTurnWithinNanos(long nowNanos) {
+    public long nanosUntilNextRun(long nowNanos) {
         UpstreamLoad delegate = chosen;
-        return delegate == null ? Long.MAX_VALUE : delegate.wantsTurnWithinNanos(nowNanos);
+        return delegate == null ? Long.MAX_VALUE : delegate.nanosUntilNextRun(nowNanos);
     }
 }

@@ -92,7 +92,7 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
     }
 
     @Override
-    public long wantsTurnWithinNanos(long nowNanos) {
-        return load.wantsTurnWithinNanos(nowNanos);
+    public long nanosUntilNextRun(long nowNanos) {
+        return load.nanosUntilNextRun(nowNanos);
     }
 }

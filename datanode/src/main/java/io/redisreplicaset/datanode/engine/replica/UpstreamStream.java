@@ -194,7 +194,7 @@ final class UpstreamStream implements StreamReader.Applier {
         if (client.transaction() != null) {
             return After.OPEN;
         }
-        return marker == null ? After.WHOLE : After.WHOLE_TELL_NOW;
+        return marker == null ? After.COMPLETE : After.COMPLETE_REPORT_NOW;
     }
 
     private void requireDatabase(Request request) {

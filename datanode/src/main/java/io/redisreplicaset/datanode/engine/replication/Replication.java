@@ -440,7 +440,7 @@ public final class Replication
             return 0;
         }
         return Math.min(
-                Math.min(follower().wantsTurnWithinNanos(nowNanos), roster.nanosUntilNextRun()),
+                Math.min(follower().nanosUntilNextRun(nowNanos), roster.nanosUntilNextRun()),
                 connected().failover().nanosUntilNextRun(nowNanos));
     }
 

@@ -207,7 +207,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void sizes(long keys, long expiring) {
-        long believed = (budget.mostBytes() - target.memory().usedBytes()) / FREE_BYTES_PER_KEY;
+        long believed = (budget.hardLimitBytes() - target.memory().usedBytes()) / FREE_BYTES_PER_KEY;
         if (mode.expectedBytes() != SnapshotLoad.Mode.UNKNOWN_SIZE) {
             believed = Math.min(believed, mode.expectedBytes() / MIN_BYTES_A_KEY);
         }

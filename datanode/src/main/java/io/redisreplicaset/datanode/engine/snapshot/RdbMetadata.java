@@ -20,7 +20,7 @@ public record RdbMetadata(
     public static final RdbMetadata NONE = new RdbMetadata(Optional.empty(), Optional.empty(), "unknown", -1, -1);
 
     /// Returns a copy with the given replication position and epoch marker.
-    public RdbMetadata at(Optional<ReplicationPosition> itsPlace, Optional<String> itsMarker) {
-        return new RdbMetadata(itsPlace, itsMarker, version, createdSeconds, memoryBytes);
+    public RdbMetadata at(Optional<ReplicationPosition> newPosition, Optional<String> newMarker) {
+        return new RdbMetadata(newPosition, newMarker, version, createdSeconds, memoryBytes);
     }
 }

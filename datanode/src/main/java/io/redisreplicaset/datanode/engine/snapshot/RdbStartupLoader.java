@@ -152,7 +152,7 @@ public final class RdbStartupLoader implements EventLoopTask {
         Attempt due = next;
         if (present != null) {
             // If no block is ready, the reader thread wakes the event loop once it has read one.
-            return present.load.wantsTurnWithinNanos(nowNanos);
+            return present.load.nanosUntilNextRun(nowNanos);
         }
         return due == null ? Long.MAX_VALUE : Math.max(0, due.atNanos - nowNanos);
     }

@@ -143,7 +143,7 @@ public final class SnapshotLoad {
                     && env.clock().nanos() - deadline < 0
                     && step()) {
                 if (!isClearing
-                        && (target.memory().usedBytes() > budget.mostBytes()
+                        && (target.memory().usedBytes() > budget.hardLimitBytes()
                                 || !target.memory().affords(0))) {
                     failForMemory();
                 }
@@ -219,7 +219,7 @@ public final class SnapshotLoad {
             long now = env.clock().nanos();
             lastKeyNanos = keysBefore == 0 ? now : Math.max(lastKeyNanos + delay, now - MAX_CATCH_UP_NANOS);
         }
-        needsInput = progress == RdbReader.Progress.HUNGRY;
+        needsInput = progress == RdbReader.Progress.NEEDS_INPUT;
         if (progress == RdbReader.Progress.OVER) {
             filler.begin();
             isRead = true;
@@ -263,7 +263,7 @@ public final class SnapshotLoad {
     }
 
     /// Nanoseconds until [#runSlice] has work; `Long.MAX_VALUE` while waiting for input.
-    public long wantsTurnWithinNanos(long nowNanos) {
+    public long nanosUntilNextRun(long nowNanos) {
         if (state != State.LOADING) {
             return Long.MAX_VALUE;
         }

@@ -48,7 +48,7 @@ public final class SnapshotReload {
                 .replacingKeys(merge);
         SnapshotLoad load = loads.load(mode, open(), new Expired());
         while (load.runSlice() == SnapshotLoad.State.LOADING) {
-            LockSupport.parkNanos(load.wantsTurnWithinNanos(env.clock().nanos()));
+            LockSupport.parkNanos(load.nanosUntilNextRun(env.clock().nanos()));
         }
         if (load.state() == SnapshotLoad.State.FAILED) {
             throw failed(load.failure());

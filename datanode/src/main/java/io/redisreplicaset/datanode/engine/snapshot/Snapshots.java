@@ -289,8 +289,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         if (saving == null || status.currentDurationSeconds() < LONG_SAVE_SECONDS) {
             return 100;
         }
-        SnapshotScheduler.Progress walk = scheduler.progress();
-        return (int) Math.min(99, walk.keysWritten() * 100 / Math.max(1, walk.keys()));
+        SnapshotScheduler.Progress jobProgress = scheduler.progress();
+        return (int) Math.min(99, jobProgress.keysWritten() * 100 / Math.max(1, jobProgress.keys()));
     }
 
     /// Whether save points are configured, in which case the node also saves at shutdown.

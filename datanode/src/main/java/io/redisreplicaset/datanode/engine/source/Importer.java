@@ -136,7 +136,7 @@ public final class Importer implements EventLoopTask {
         if (session.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        return hasAppended ? 0 : session.get().wantsTurnWithinNanos(nowNanos);
+        return hasAppended ? 0 : session.get().nanosUntilNextRun(nowNanos);
     }
 
     // ------------------------------------------------------------------ status

@@ -134,11 +134,11 @@ final class SourceSession implements SourceControlConnection.Listener {
         control.request(commands);
     }
 
-    long wantsTurnWithinNanos(long nowNanos) {
-        long untilQuestion = cutover.map(attempt -> attempt.untilRequestNanos(nowNanos))
+    long nanosUntilNextRun(long nowNanos) {
+        long untilNextRequest = cutover.map(attempt -> attempt.untilRequestNanos(nowNanos))
                 .filter(nanos -> nanos > 0)
                 .orElse(Long.MAX_VALUE);
-        return Math.min(untilQuestion, follower.wantsTurnWithinNanos(nowNanos));
+        return Math.min(untilNextRequest, follower.nanosUntilNextRun(nowNanos));
     }
 
     @Override

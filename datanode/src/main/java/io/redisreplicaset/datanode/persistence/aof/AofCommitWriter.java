@@ -19,40 +19,40 @@ public final class AofCommitWriter {
     private AofCommitWriter() {}
 
     /// @param before the commit record at the end of the file; null if there is none or it is unknown
-    /// @param seal the commit record to write; null for none
+    /// @param commitRecord the commit record to write; null for none
     /// @param offset the length of the file
     /// @param syncedOffset how much of the file is fsynced
     /// @return the buffers to append
     public static List<ByteBuffer> wrapCommands(
             @Nullable AofCommitRecord before,
             List<ByteBuffer> commands,
-            @Nullable AofCommitRecord seal,
+            @Nullable AofCommitRecord commitRecord,
             long offset,
             long syncedOffset) {
-        if (seal == null || (commands.isEmpty() && seal.equals(before))) {
+        if (commitRecord == null || (commands.isEmpty() && commitRecord.equals(before))) {
             return commands;
         }
         List<ByteBuffer> all = new ArrayList<>(commands.size() + 4);
         if (before == null
-                || !before.replicationId().equals(seal.replicationId())
-                || !before.marker().equals(seal.marker())) {
-            all.add(ByteBuffer.wrap(opening(seal)));
+                || !before.replicationId().equals(commitRecord.replicationId())
+                || !before.marker().equals(commitRecord.marker())) {
+            all.add(ByteBuffer.wrap(opening(commitRecord)));
         }
-        byte[] place = Ascii.bytes(
-                AofCommitRecord.AT + seal.offset() + " " + seal.database() + (seal.holdsAllAcks() ? " 1 " : " 0 "));
+        byte[] recordPrefix = Ascii.bytes(
+                AofCommitRecord.AT + commitRecord.offset() + " " + commitRecord.database() + (commitRecord.holdsAllAcks() ? " 1 " : " 0 "));
         long headerOffset = offset + (all.isEmpty() ? 0 : all.getFirst().limit());
         all.add(ByteBuffer.wrap(
-                header(commands, place.length + SUM_BYTES, syncedOffset).lineAt(headerOffset)));
+                header(commands, recordPrefix.length + SUM_BYTES, syncedOffset).lineAt(headerOffset)));
         all.addAll(commands);
-        all.add(ByteBuffer.wrap(place));
+        all.add(ByteBuffer.wrap(recordPrefix));
         CRC32C sum = new CRC32C();
         all.forEach(piece -> sum.update(piece.duplicate()));
         all.add(ByteBuffer.wrap(Ascii.bytes(HexFormat.of().toHexDigits((int) sum.getValue()) + "\r\n")));
         return all;
     }
 
-    private static WriteHeader header(List<ByteBuffer> commands, int sealBytes, long syncedOffset) {
-        long bytes = sealBytes;
+    private static WriteHeader header(List<ByteBuffer> commands, int commitRecordBytes, long syncedOffset) {
+        long bytes = commitRecordBytes;
         long zeros = 0;
         for (ByteBuffer piece : commands) {
             bytes += piece.limit();
@@ -70,9 +70,9 @@ public final class AofCommitWriter {
         return zeros;
     }
 
-    private static byte[] opening(AofCommitRecord seal) {
-        StringBuilder text = new StringBuilder(AofCommitRecord.HISTORY + seal.replicationId() + "\r\n");
-        String marker = seal.marker();
+    private static byte[] opening(AofCommitRecord commitRecord) {
+        StringBuilder text = new StringBuilder(AofCommitRecord.HISTORY + commitRecord.replicationId() + "\r\n");
+        String marker = commitRecord.marker();
         for (int at = 0; at < marker.length(); at += MARKER_CHARS_PER_LINE) {
             text.append(AofCommitRecord.EPOCH)
                     .append(marker, at, Math.min(marker.length(), at + MARKER_CHARS_PER_LINE))

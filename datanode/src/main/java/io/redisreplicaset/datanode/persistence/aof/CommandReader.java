@@ -24,7 +24,7 @@ public final class CommandReader {
     private static final int SPARE_BYTES = 256 * 1024;
 
     private final RequestParser parser;
-    private final AofCommitReader seals = new AofCommitReader();
+    private final AofCommitReader commitReader = new AofCommitReader();
     private final long fileBytes;
     private final long maxCommandBytes;
 
@@ -47,9 +47,9 @@ public final class CommandReader {
 
     private long completeOffset;
     private long committedOffset;
-    private @Nullable AofCommitRecord seal;
+    private @Nullable AofCommitRecord commitRecord;
     private boolean isInTransaction;
-    private boolean hasUnsealed;
+    private boolean hasUncommitted;
 
     /// @param offset the file offset of the first byte that will be fed
     /// @param fileBytes input beyond this file length is ignored
@@ -93,8 +93,8 @@ public final class CommandReader {
                     "a command of at most " + maxCommandBytes + " bytes at this memory limit",
                     needed + " or more");
         }
-        long roomy = Math.min(maxCommandBytes, needed + Math.max(SPARE_BYTES, kept / 4));
-        return (int) Math.min(fileBytes - offset, roomy);
+        long withSpare = Math.min(maxCommandBytes, needed + Math.max(SPARE_BYTES, kept / 4));
+        return (int) Math.min(fileBytes - offset, withSpare);
     }
 
     /// Passes the upcoming commands to the prefetch hook, each only once.
@@ -119,11 +119,11 @@ public final class CommandReader {
             throw new AofFormatException(offset, "a command with a name, whose lines end with CR LF", "other bytes");
         }
         isInTransaction = isInTransaction ? !request.is(0, "exec") : request.is(0, "multi");
-        hasUnsealed |= !isInTransaction;
+        hasUncommitted |= !isInTransaction;
         if (!request.hasOffHeap()) {
-            seals.command(buffer, at, parser.consumed());
+            commitReader.command(buffer, at, parser.consumed());
         } else if (!request.isTruncated()) {
-            request.writeWireBytes(seals::command);
+            request.writeWireBytes(commitReader::command);
         }
         offset += divertedBytes;
         divertedBytes = 0;
@@ -156,13 +156,13 @@ public final class CommandReader {
         if (lineEnd == end) {
             return false;
         }
-        AofCommitRecord found = seals.annotation(buffer, at, lineEnd + 1 - at, offset);
+        AofCommitRecord found = commitReader.annotation(buffer, at, lineEnd + 1 - at, offset);
         pass(lineEnd + 1 - at);
         prefetchedTo = at;
         if (found != null) {
-            seal = found;
+            commitRecord = found;
             committedOffset = offset;
-            hasUnsealed = false;
+            hasUncommitted = false;
         }
         return true;
     }
@@ -180,7 +180,7 @@ public final class CommandReader {
     /// @throws AofFormatException if the file only looks truncated, because a corrupt length spans a completed
     ///     write
     public void endOfBytes() throws AofFormatException {
-        if (!seals.writeEndsAfter(fileBytes) && isSealInIncompleteCommand()) {
+        if (!commitReader.writeEndsAfter(fileBytes) && hasCommitInIncompleteCommand()) {
             throw new AofFormatException(offset, "a complete command", "a checksum line inside the command");
         }
     }
@@ -188,7 +188,7 @@ public final class CommandReader {
     /// Searches a large argument for a checksum line, which would reveal that its length is corrupt. It is searched
     /// as it arrives, because with a corrupt length it may be too large to keep.
     private void searchDiverted(byte[] block, int count) {
-        if (seals.hasCommitRecords() && !seals.writeEndsAfter(fileBytes)) {
+        if (commitReader.hasCommitRecords() && !commitReader.writeEndsAfter(fileBytes)) {
             divertedSearch = divertedSearch == null ? searchBuffer() : divertedSearch;
             divertedSearch.feed(block, 0, count);
         }
@@ -200,8 +200,8 @@ public final class CommandReader {
         return search;
     }
 
-    private boolean isSealInIncompleteCommand() {
-        return seals.hasCommitRecords()
+    private boolean hasCommitInIncompleteCommand() {
+        return commitReader.hasCommitRecords()
                 && (searchBuffer().isFound() || (divertedSearch != null && divertedSearch.isFound()));
     }
 
@@ -213,7 +213,7 @@ public final class CommandReader {
     /// Returns a torn-tail detector for the bytes after [#committedOffset]; empty if the file has no write headers.
     public Optional<TornTailDetector> tornTailDetector() {
         return lastCommit()
-                .filter(_ -> seals.lastWriteHadHeader())
+                .filter(_ -> commitReader.lastWriteHadHeader())
                 .map(last -> new TornTailDetector(last, committedOffset));
     }
 
@@ -233,11 +233,11 @@ public final class CommandReader {
     }
 
     public Optional<AofCommitRecord> lastCommit() {
-        return Optional.ofNullable(seal);
+        return Optional.ofNullable(commitRecord);
     }
 
     /// Whether complete commands follow [#committedOffset].
     public boolean hasUncommittedCommands() {
-        return hasUnsealed;
+        return hasUncommitted;
     }
 }

@@ -33,9 +33,9 @@ public final class TornTailDetector {
     private boolean hasBlankSector;
 
     /// @param validOffset the file offset just after the AOF's last valid checksum line, where the input starts
-    TornTailDetector(AofCommitRecord seal, long validOffset) {
+    TornTailDetector(AofCommitRecord commitRecord, long validOffset) {
         this.validOffset = validOffset;
-        this.syncsEachWrite = seal.holdsAllAcks();
+        this.syncsEachWrite = commitRecord.holdsAllAcks();
         this.offset = validOffset;
     }
 

@@ -182,10 +182,10 @@ public final class AofDirectory {
     }
 
     /// @throws IOException if the append failed; it may be retried, except after an [UncertainDiskException]
-    public void append(List<ByteBuffer> commands, @Nullable AofCommitRecord seal, boolean syncs) throws IOException {
+    public void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs) throws IOException {
         AofIncrement open = Objects.requireNonNull(increment);
         long others = bytes - open.length();
-        open.append(commands, seal, syncs);
+        open.append(commands, commitRecord, syncs);
         if (isListed) {
             bytes = others + open.length();
         }
@@ -207,12 +207,12 @@ public final class AofDirectory {
     /// Switches to a new incremental file. The current one must be fsynced first: only the last file may ever be torn.
     ///
     /// @throws IOException if that failed; the current file stays in use, except after an [UncertainDiskException]
-    public void rotate(@Nullable AofCommitRecord seal) throws IOException {
+    public void rotate(@Nullable AofCommitRecord commitRecord) throws IOException {
         Part part = manifest.nextIncrement(stem);
         volume.remove(directory.resolve(part.name()));
         AofIncrement next = open(directory.resolve(part.name()), 0);
         try {
-            next.append(List.of(), seal, true);
+            next.append(List.of(), commitRecord, true);
             writeManifest(manifest.continuedBy(part));
         } catch (IOException refused) {
             next.close();
@@ -225,13 +225,13 @@ public final class AofDirectory {
     }
 
     /// Starts an incremental file that does not continue the existing AOF. It enters the manifest at [#rebase].
-    public void beginUnlisted(@Nullable AofCommitRecord seal) throws IOException {
+    public void beginUnlisted(@Nullable AofCommitRecord commitRecord) throws IOException {
         close();
         volume.makeDirectory(directory);
         volume.remove(temporary("incr"));
         increment = open(temporary("incr"), 0);
         isListed = false;
-        append(List.of(), seal, false);
+        append(List.of(), commitRecord, false);
     }
 
     /// Completes a rewrite: the finished base, and the incremental file started with it if any, replace all other

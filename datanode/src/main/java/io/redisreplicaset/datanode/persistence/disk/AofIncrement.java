@@ -13,7 +13,7 @@ final class AofIncrement {
     private final ByteBuffer block;
     private long length;
     private long syncedLength;
-    private @Nullable AofCommitRecord lastSeal;
+    private @Nullable AofCommitRecord lastCommitRecord;
 
     /// Whether a failed write has left bytes after `length` that are not truncated yet.
     private boolean isTorn;
@@ -30,16 +30,16 @@ final class AofIncrement {
     }
 
     /// @throws IOException if the append failed; it may be retried, except after an [UncertainDiskException]
-    void append(List<ByteBuffer> commands, @Nullable AofCommitRecord seal, boolean syncs) throws IOException {
+    void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs) throws IOException {
         try {
             truncateIfTorn();
-            long end = write(AofCommitWriter.wrapCommands(lastSeal, commands, seal, length, syncedLength));
+            long end = write(AofCommitWriter.wrapCommands(lastCommitRecord, commands, commitRecord, length, syncedLength));
             if (syncs) {
                 sync();
                 syncedLength = end;
             }
             length = end;
-            lastSeal = seal;
+            lastCommitRecord = commitRecord;
         } catch (IOException refused) {
             // Truncate after a failed fsync too, or the next process could read non-durable data from the page cache.
             isTorn = true;

@@ -58,7 +58,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void next(RdbString element) {
-            list.requireRoom(element.length());
+            list.reserveElementBytes(element.length());
             list.addLast(element.array(), element.offset(), element.length());
             count();
         }
@@ -78,7 +78,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void next(RdbString member) {
-            set.requireRoom(member.length());
+            set.reserveElementBytes(member.length());
             set.add(member.array(), member.offset(), member.length());
             count();
         }
@@ -104,7 +104,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void score(double score) {
-            sortedSet.requireRoom(member.length);
+            sortedSet.reserveElementBytes(member.length);
             sortedSet.put(member, score);
             count();
         }
@@ -129,7 +129,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
         public void next(RdbString string) {
             if (hasField) {
                 pairBytes = (long) field.length + string.length();
-                hash.requireRoom(pairBytes);
+                hash.reserveElementBytes(pairBytes);
                 hash.put(field, 0, field.length, string.array(), string.offset(), string.length());
                 count();
             } else {
@@ -140,7 +140,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void time(long unixMillis) {
-            hash.requireRoom(pairBytes); // setting a TTL reallocates the field and its value
+            hash.reserveElementBytes(pairBytes); // setting a TTL reallocates the field and its value
             hash.expire(field, 0, field.length, unixMillis);
         }
     }

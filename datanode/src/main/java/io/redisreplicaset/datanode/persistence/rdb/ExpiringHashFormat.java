@@ -53,12 +53,12 @@ final class ExpiringHashFormat {
     }
 
     /// Passes the last field's expiry time, if any, to the visitor.
-    private static void emitExpiry(long time, Elements hearer, RdbInput in) throws RdbFormatException {
+    private static void emitExpiry(long time, Elements receiver, RdbInput in) throws RdbFormatException {
         if (time < 0 || time > LATEST) {
             throw new RdbFormatException(in.offset(), "an expiry time of at most 48 bits", Long.toUnsignedString(time));
         }
         if (time != HashValue.NO_TTL) {
-            hearer.time(time);
+            receiver.time(time);
         }
     }
 
@@ -127,21 +127,21 @@ final class ExpiringHashFormat {
                 hasTime = true; // skip the earliest expiry time: it is repeated with its field
                 return Token.STRING;
             }
-            Elements hearer = visitor.elements(database, key, Kind.HASH, expireAtMillis);
+            Elements receiver = visitor.elements(database, key, Kind.HASH, expireAtMillis);
             CheckedByteReader bytes = new CheckedByteReader(in.string(), in.offset());
             CompactEncodingReader listpack = new ListpackDecoder(bytes);
             while (listpack.next(element)) {
-                hearer.next(element);
+                receiver.next(element);
                 if (!listpack.next(element)) {
                     throw bytes.corrupt("a value for each field", "the end of the listpack");
                 }
-                hearer.next(element);
+                receiver.next(element);
                 if (!listpack.next(element) || !element.isNumber()) {
                     throw bytes.corrupt("an expiry time after each value", "something else");
                 }
-                emitExpiry(element.number(), hearer, in);
+                emitExpiry(element.number(), receiver, in);
             }
-            hearer.end();
+            receiver.end();
             return Token.END;
         }
     }

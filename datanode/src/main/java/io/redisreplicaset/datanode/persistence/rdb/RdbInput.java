@@ -96,10 +96,10 @@ final class RdbInput {
         sum();
         int left = end - at;
         windowOffset = offset();
-        byte[] room = window.length - left < length ? new byte[left + length + MAX_LEFT_BYTES] : window;
-        System.arraycopy(window, at, room, 0, left);
-        System.arraycopy(bytes, offset, room, left, length);
-        window = room;
+        byte[] nextWindow = window.length - left < length ? new byte[left + length + MAX_LEFT_BYTES] : window;
+        System.arraycopy(window, at, nextWindow, 0, left);
+        System.arraycopy(bytes, offset, nextWindow, left, length);
+        window = nextWindow;
         at = 0;
         end = left + length;
         summedTo = 0;

@@ -19,7 +19,7 @@ public final class RdbReader {
         /// A record was read; the buffered input may contain more.
         RECORD,
         /// The parser needs more input.
-        HUNGRY,
+        NEEDS_INPUT,
         /// The snapshot is complete. Any [#unread] bytes are not part of it.
         OVER
     }
@@ -102,12 +102,12 @@ public final class RdbReader {
         if (phase == Phase.OVER) {
             return Progress.OVER;
         }
-        return isComplete ? Progress.RECORD : Progress.HUNGRY;
+        return isComplete ? Progress.RECORD : Progress.NEEDS_INPUT;
     }
 
     /// Feeds these bytes and parses as far as possible.
     ///
-    /// @return [Progress#HUNGRY] or [Progress#OVER]
+    /// @return [Progress#NEEDS_INPUT] or [Progress#OVER]
     public Progress readAll(byte[] bytes, int offset, int length) throws RdbFormatException {
         feed(bytes, offset, length);
         Progress progress = advance();

@@ -18,10 +18,10 @@ final class StreamDecoder extends ValueDecoder {
 
     /// The sections of a serialized stream. Each is a fixed sequence of tokens.
     private enum Part {
-        ROWS,
-        ROW_ID,
-        ROW,
-        PAST,
+        NODE_COUNT,
+        NODE_ID,
+        NODE,
+        METADATA,
         GROUP_NAME,
         GROUP,
         PENDING,
@@ -36,7 +36,7 @@ final class StreamDecoder extends ValueDecoder {
     private final Map<Part, List<Token>> tokens = new EnumMap<>(Part.class);
     private final long[] numbers = new long[9];
     private RdbVisitor.Stream sink = RdbVisitor.Stream.DISCARD;
-    private Part part = Part.ROWS;
+    private Part part = Part.NODE_COUNT;
     private int taken;
     private byte[] string = {};
     private long nodes;
@@ -49,8 +49,8 @@ final class StreamDecoder extends ValueDecoder {
         this.visitor = visitor;
         this.hasExtendedMetadata = type != RdbType.STREAM_LISTPACKS;
         boolean hasTwoTimes = type == RdbType.STREAM_LISTPACKS_3;
-        tokens.put(Part.ROWS, List.of(Token.LENGTH));
-        tokens.put(Part.PAST, Collections.nCopies(hasExtendedMetadata ? 9 : 4, Token.LENGTH));
+        tokens.put(Part.NODE_COUNT, List.of(Token.LENGTH));
+        tokens.put(Part.METADATA, Collections.nCopies(hasExtendedMetadata ? 9 : 4, Token.LENGTH));
         tokens.put(Part.GROUP, Collections.nCopies(hasExtendedMetadata ? 4 : 3, Token.LENGTH));
         tokens.put(Part.PENDING, List.of(Token.FIXED_8, Token.FIXED_8, Token.FIXED_8, Token.LENGTH));
         tokens.put(Part.CONSUMERS, List.of(Token.LENGTH));
@@ -62,7 +62,7 @@ final class StreamDecoder extends ValueDecoder {
 
     @Override
     public Token begin() {
-        return begin(Part.ROWS);
+        return begin(Part.NODE_COUNT);
     }
 
     private Token begin(Part next) {
@@ -78,9 +78,9 @@ final class StreamDecoder extends ValueDecoder {
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
         List<Token> all = tokensOf(part);
-        if (all.getFirst() == Token.STRING && part != Part.ROW) {
+        if (all.getFirst() == Token.STRING && part != Part.NODE) {
             string = in.string().copy();
-        } else if (part != Part.ROW) {
+        } else if (part != Part.NODE) {
             numbers[taken] = in.number();
         }
         taken++;
@@ -91,11 +91,11 @@ final class StreamDecoder extends ValueDecoder {
     private Token finish(RdbInput in) throws RdbFormatException {
         int last = taken - 1;
         switch (part) {
-            case ROWS -> {
+            case NODE_COUNT -> {
                 nodes = count(numbers[0], in);
                 sink = visitor.stream(database, key, expireAtMillis);
             }
-            case ROW -> {
+            case NODE -> {
                 StreamId base = nodeId(in);
                 byte[] listpack = in.string().copy();
                 if (!StreamNode.isValid(base, listpack)) {
@@ -104,7 +104,7 @@ final class StreamDecoder extends ValueDecoder {
                 sink.node(base, listpack);
                 nodes--;
             }
-            case PAST -> {
+            case METADATA -> {
                 groups = count(numbers[last], in);
                 StreamId deleted = hasExtendedMetadata ? new StreamId(numbers[5], numbers[6]) : StreamId.FIRST;
                 long added = hasExtendedMetadata ? numbers[7] : GroupReader.UNKNOWN;
@@ -129,7 +129,7 @@ final class StreamDecoder extends ValueDecoder {
                 owned--;
                 sink.owns(rawId());
             }
-            case ROW_ID, GROUP_NAME, CONSUMER_NAME -> {
+            case NODE_ID, GROUP_NAME, CONSUMER_NAME -> {
                 // Nothing to emit yet: the ID or name stays in `string` until the data that it labels has been read.
             }
         }
@@ -138,12 +138,12 @@ final class StreamDecoder extends ValueDecoder {
 
     private Token next() throws RdbFormatException {
         return switch (part) {
-            case ROW_ID -> begin(Part.ROW);
+            case NODE_ID -> begin(Part.NODE);
             case GROUP_NAME -> begin(Part.GROUP);
             case CONSUMER_NAME -> begin(Part.CONSUMER);
-            case ROWS, ROW -> begin(nodes > 0 ? Part.ROW_ID : Part.PAST);
+            case NODE_COUNT, NODE -> begin(nodes > 0 ? Part.NODE_ID : Part.METADATA);
             case GROUP, PENDING -> begin(pending > 0 ? Part.PENDING : Part.CONSUMERS);
-            case PAST, CONSUMERS, CONSUMER, OWNED -> {
+            case METADATA, CONSUMERS, CONSUMER, OWNED -> {
                 if (owned > 0) {
                     yield begin(Part.OWNED);
                 }

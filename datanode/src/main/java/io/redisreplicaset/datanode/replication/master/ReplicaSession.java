@@ -24,7 +24,7 @@ public final class ReplicaSession {
     /// The timer action that is due for a replica.
     public enum Due {
         NOTHING,
-        SIGN_OF_LIFE,
+        SEND_KEEPALIVE,
         /// Disconnect the replica: it stopped reading its snapshot.
         TIMED_OUT_IN_FULL_SYNC,
         /// Disconnect the replica: it stopped acknowledging the stream.
@@ -161,6 +161,6 @@ public final class ReplicaSession {
             return Due.NOTHING;
         }
         lastSentNanos = nowNanos;
-        return Due.SIGN_OF_LIFE;
+        return Due.SEND_KEEPALIVE;
     }
 }

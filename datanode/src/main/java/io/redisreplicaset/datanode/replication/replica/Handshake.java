@@ -26,10 +26,10 @@ final class Handshake {
     private static final String VALKEY_RELEASE = "9.0.0";
 
     private final LinkActions actions;
-    private HandshakeParameters introduction =
+    private HandshakeParameters parameters =
             new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of());
     private PsyncRequest wanted = new PsyncRequest.Full();
-    private LinkEvent.RequesterRole asker = LinkEvent.RequesterRole.REPLICA;
+    private LinkEvent.RequesterRole requesterRole = LinkEvent.RequesterRole.REPLICA;
     private boolean isLoggedIn;
     private boolean upstreamIsMember;
     private boolean isOldProtocol;
@@ -70,11 +70,11 @@ final class Handshake {
 
     /// Sends the first command on a new connection.
     LinkState begin(LinkEvent.Opened opened) {
-        introduction = opened.introduction();
+        parameters = opened.introduction();
         wanted = opened.wanted();
-        asker = opened.asker();
+        requesterRole = opened.asker();
         isLoggedIn = false;
-        Optional<LoginCall> login = introduction.login();
+        Optional<LoginCall> login = parameters.login();
         if (login.isEmpty()) {
             return ping();
         }
@@ -99,7 +99,7 @@ final class Handshake {
             case AWAITING_PORT -> {
                 logIfRejected("listening-port", text);
                 yield new Step.To(
-                        introduction.announcedAddress().isEmpty()
+                        parameters.announcedAddress().isEmpty()
                                 ? LinkState.AWAITING_CAPABILITIES
                                 : LinkState.AWAITING_ADDRESS);
             }
@@ -121,19 +121,19 @@ final class Handshake {
     }
 
     private Step loginAnswered(String text) {
-        if (text.startsWith("-") && introduction.holdsHistoryOfSet()) {
+        if (text.startsWith("-") && parameters.holdsHistoryOfSet()) {
             return new Step.Failed("MASTER rejected the internal login, and this node may replicate only from its " + "own set: " + text);
         }
         if (text.startsWith("-")) {
             actions.log("MASTER rejected the internal login, treating it as a standalone server: " + text);
             return new Step.To(ping());
         }
-        Optional<LinkCommand> proof = introduction.proof(text.startsWith("+") ? text.substring(1) : text);
+        Optional<LinkCommand> proof = parameters.proof(text.startsWith("+") ? text.substring(1) : text);
         if (proof.isEmpty()) {
             return new Step.Failed("MASTER failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
         }
         isLoggedIn = true;
-        actions.add(new LinkAction.Send(introduction.toMember(proof.get())));
+        actions.add(new LinkAction.Send(parameters.toMember(proof.get())));
         return new Step.To(LinkState.AWAITING_AUTH);
     }
 
@@ -146,8 +146,8 @@ final class Handshake {
         if (!isAlive) {
             return new Step.Failed("MASTER answered PING with '" + text + "'");
         }
-        actions.add(new LinkAction.Send(introduction.toPlainServer()));
-        return new Step.To(introduction.needsAuth() ? LinkState.AWAITING_AUTH : LinkState.AWAITING_PORT);
+        actions.add(new LinkAction.Send(parameters.toPlainServer()));
+        return new Step.To(parameters.needsAuth() ? LinkState.AWAITING_AUTH : LinkState.AWAITING_PORT);
     }
 
     private LinkState sendVersionOrPsync() {
@@ -194,7 +194,7 @@ final class Handshake {
         LinkCommand request = switch (wanted) {
             case PsyncRequest.Continue(ReplicationId id, long from) -> {
                 actions.log("Asking MASTER for a partial sync of replication ID " + id + " from offset " + from);
-                yield asker == LinkEvent.RequesterRole.RESIGNING_MASTER
+                yield requesterRole == LinkEvent.RequesterRole.RESIGNING_MASTER
                         ? LinkCommand.of("PSYNC", id.hex(), Long.toString(from), "FAILOVER")
                         : LinkCommand.of("PSYNC", id.hex(), Long.toString(from));
             }
@@ -228,13 +228,13 @@ final class Handshake {
     }
 
     private boolean isOwn(ReplicationId id) {
-        return asker != LinkEvent.RequesterRole.REPLICA
+        return requesterRole != LinkEvent.RequesterRole.REPLICA
                 && wanted instanceof PsyncRequest.Continue(ReplicationId asked, long _)
                 && asked.equals(id);
     }
 
     private Step fallBack(String text) {
-        if (introduction.login().isPresent() || asker == LinkEvent.RequesterRole.RESIGNING_MASTER) {
+        if (parameters.login().isPresent() || requesterRole == LinkEvent.RequesterRole.RESIGNING_MASTER) {
             // A replica set member cannot keep its data guarantees with SYNC, which has no replication id or offset.
             // FAILOVER cannot fall back to SYNC either: only PSYNC can ask the upstream to take over.
             return new Step.Failed("MASTER refused to sync: " + text);

@@ -37,7 +37,7 @@ public final class StreamReader {
         /// Reports applied bytes for the start of a large transaction, or for a request with off-heap arguments.
         boolean applied(Chunks bytes);
 
-        /// Reports the single request that returned [After#WHOLE_TELL_NOW]. All earlier bytes have been reported.
+        /// Reports the single request that returned [After#COMPLETE_REPORT_NOW]. All earlier bytes have been reported.
         default boolean appliedAlone(byte[] bytes, int offset, int length) {
             return applied(bytes, offset, length);
         }
@@ -48,9 +48,9 @@ public final class StreamReader {
         /// The request was part of a MULTI transaction whose EXEC has not run yet, so it does not count as applied.
         OPEN,
         /// No transaction is open, so everything up to and including this request counts as applied.
-        WHOLE,
+        COMPLETE,
         /// No transaction is open, and this request must be reported as applied before the next one runs.
-        WHOLE_TELL_NOW,
+        COMPLETE_REPORT_NOW,
         /// Outside a transaction. The request controls the link, and its bytes are not part of the stream.
         OUT_OF_BAND,
         /// Stop executing. Earlier requests count as applied, but this one does not.
@@ -142,9 +142,9 @@ public final class StreamReader {
     /// Reports replication stream bytes as applied: first the buffered start of a large transaction, then the given
     /// range.
     private boolean reportApplied(Applier applier, byte[] buffer, int offset, int length) {
-        boolean goesOn = setAside.isEmpty() || applier.applied(setAside);
+        boolean shouldContinue = setAside.isEmpty() || applier.applied(setAside);
         setAside.clear();
-        return goesOn && (length == 0 || applier.applied(buffer, offset, length));
+        return shouldContinue && (length == 0 || applier.applied(buffer, offset, length));
     }
 
     private void discardPrefix(int reported) {
@@ -183,9 +183,9 @@ public final class StreamReader {
                 return -1;
             }
             if (parser.request().hasOffHeap()) {
-                boolean goesOn = whole == reportedTo || reportApplied(applier, buffer, reportedTo, whole - reportedTo);
+                boolean shouldContinue = whole == reportedTo || reportApplied(applier, buffer, reportedTo, whole - reportedTo);
                 setAside.append(buffer, whole, start - whole);
-                if (!goesOn || !passOffHeapRequest(applier, after)) {
+                if (!shouldContinue || !passOffHeapRequest(applier, after)) {
                     reset();
                     return -1;
                 }
@@ -197,9 +197,9 @@ public final class StreamReader {
             if (after != After.OPEN) {
                 whole = runEnd;
             }
-            if (after == After.WHOLE_TELL_NOW || after == After.OUT_OF_BAND) {
-                boolean goesOn = start == reportedTo || reportApplied(applier, buffer, reportedTo, start - reportedTo);
-                if (!goesOn || (after == After.WHOLE_TELL_NOW && !applier.appliedAlone(buffer, start, whole - start))) {
+            if (after == After.COMPLETE_REPORT_NOW || after == After.OUT_OF_BAND) {
+                boolean shouldContinue = start == reportedTo || reportApplied(applier, buffer, reportedTo, start - reportedTo);
+                if (!shouldContinue || (after == After.COMPLETE_REPORT_NOW && !applier.appliedAlone(buffer, start, whole - start))) {
                     reset();
                     return -1;
                 }
@@ -220,11 +220,11 @@ public final class StreamReader {
     private boolean passOffHeapRequest(Applier applier, After after) {
         Request request = parser.request();
         return switch (after) {
-            case OPEN, WHOLE -> {
+            case OPEN, COMPLETE -> {
                 request.writeWireBytes(setAside);
                 yield after == After.OPEN || reportApplied(applier, kept, 0, 0);
             }
-            case WHOLE_TELL_NOW -> {
+            case COMPLETE_REPORT_NOW -> {
                 byte[] copy = request.onHeap().buffer();
                 yield applier.appliedAlone(copy, 0, copy.length);
             }

@@ -186,14 +186,14 @@ final class CallCompiler {
             expressions.into(value, variable.register);
             return;
         }
-        int[] place = target instanceof Suffixed element ? place(element, false) : new int[0];
-        store(target, place, expressions.operand(value), line);
+        int[] targetOperands = target instanceof Suffixed element ? targetOperands(element, false) : new int[0];
+        store(target, targetOperands, expressions.operand(value), line);
     }
 
     /// Compiles the table and key of an indexed assignment target into operands.
     ///
     /// @param isKept whether to copy local variables, so that assigning to them does not change the operands
-    int[] place(Suffixed element, boolean isKept) {
+    int[] targetOperands(Suffixed element, boolean isKept) {
         int last = element.suffixes().size() - 1;
         int table = kept(prefix(element, last), isKept && last == 0);
         Expression key = ((Index) element.last()).key();
@@ -209,13 +209,13 @@ final class CallCompiler {
         return copy;
     }
 
-    void store(Expression target, int[] place, int value, int line) {
+    void store(Expression target, int[] targetOperands, int value, int line) {
         switch (target) {
             case Ast.Local(var variable) -> expressions.move(variable.register, value);
             case Ast.Captured(int upvalue, var _) -> out.emit(line, Op.SET_CAPTURED, upvalue, value, 0);
             case Ast.Global(var name, var _) -> out.emit(line, Op.SET_GLOBAL, out.constant(name), value, 0);
             case Suffixed element -> {
-                int at = out.emit(line, Op.SET_ELEMENT, place[0], place[1], value);
+                int at = out.emit(line, Op.SET_ELEMENT, targetOperands[0], targetOperands[1], value);
                 out.name(at, 0, subject(element, element.suffixes().size() - 1));
             }
             default -> throw new IllegalStateException("invalid assignment target");

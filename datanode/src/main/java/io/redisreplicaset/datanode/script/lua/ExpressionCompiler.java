@@ -240,8 +240,8 @@ final class ExpressionCompiler {
                 && fields.getLast().key() == null
                 && CallCompiler.isOpen(fields.getLast().value());
         int withKey = (int) fields.stream().filter(field -> field.key() != null).count();
-        int withPlace = fields.size() - withKey - (isOpen ? 1 : 0);
-        out.emit(table.line(), Op.NEW_TABLE, target, rounded(withPlace), rounded(withKey));
+        int positional = fields.size() - withKey - (isOpen ? 1 : 0);
+        out.emit(table.line(), Op.NEW_TABLE, target, rounded(positional), rounded(withKey));
         int first = out.free();
         int before = 0;
         int waiting = 0;

@@ -61,9 +61,9 @@ public record Prototype(
         int nul = chunk.indexOf(0);
         String first =
                 (nul < 0 ? chunk : chunk.substring(0, nul)).lines().findFirst().orElse("");
-        int room = max - " [string \"...\"] ".length() - 1;
-        boolean isWhole = first.length() == (nul < 0 ? chunk.length() : nul) && first.length() <= room;
-        return "[string \"" + first.substring(0, Math.min(first.length(), room)) + (isWhole ? "" : "...") + "\"]";
+        int maxLength = max - " [string \"...\"] ".length() - 1;
+        boolean isUntruncated = first.length() == (nul < 0 ? chunk.length() : nul) && first.length() <= maxLength;
+        return "[string \"" + first.substring(0, Math.min(first.length(), maxLength)) + (isUntruncated ? "" : "...") + "\"]";
     }
 
     int line(int at) {

@@ -67,11 +67,11 @@ final class NodeMetrics {
     }
 
     private static void describeService(Group<NodeView.Service> service) {
-        service.gauge("rrs.node.ready", "1 if the data node is ready for clients.", now -> truth(now.isReady()));
-        service.gauge("rrs.node.master", "1 on a master.", now -> truth(now.isMaster()));
+        service.gauge("rrs.node.ready", "1 if the data node is ready for clients.", now -> oneIf(now.isReady()));
+        service.gauge("rrs.node.master", "1 on a master.", now -> oneIf(now.isMaster()));
         service.gauge(
-                "rrs.node.writes.open", "1 if the data node accepts writes from clients.", now -> truth(now.writesAreOpen()));
-        service.gauge("rrs.node.loading", "1 while the data set is loading.", now -> truth(now.isLoading()));
+                "rrs.node.writes.open", "1 if the data node accepts writes from clients.", now -> oneIf(now.writesAreOpen()));
+        service.gauge("rrs.node.loading", "1 while the data set is loading.", now -> oneIf(now.isLoading()));
     }
 
     private static void describeMember(Group<NodeView.Member> member) {
@@ -81,7 +81,7 @@ final class NodeMetrics {
         member.gauge(
                 "rrs.node.intact",
                 "1 if the data node provably holds every write that it has acknowledged.",
-                now -> truth(now.isIntact()));
+                now -> oneIf(now.isIntact()));
     }
 
     private static void describeKeys(Group<NodeView.Keys> keys) {
@@ -95,7 +95,7 @@ final class NodeMetrics {
         memory.gauge("rrs.node.memory.used.bytes", "Memory usage that counts towards maxmemory.", NodeView.Memory::usedBytes);
         memory.gauge("rrs.node.memory.max.bytes", "The effective maxmemory.", NodeView.Memory::maxBytes);
         memory.gauge(
-                "rrs.node.memory.evicts", "1 if maxmemory-policy allows evicting any key.", now -> truth(now.evicts()));
+                "rrs.node.memory.evicts", "1 if maxmemory-policy allows evicting any key.", now -> oneIf(now.evicts()));
         memory.counter("rrs.node.evicted.keys", "Keys evicted to free memory.", NodeView.Memory::evictedKeys);
         memory.counter("rrs.node.memory.refusals", "Requests answered with -OOM.", NodeView.Memory::refusals);
     }
@@ -131,15 +131,15 @@ final class NodeMetrics {
         source.gauge(
                 "rrs.node.source.read.only",
                 "1 on the master of a set that follows a source, or has yielded to another set.",
-                now -> truth(now.isReadOnly()));
+                now -> oneIf(now.isReadOnly()));
         source.gauge(
                 "rrs.node.source.yielded",
                 "1 on the master of a set that has yielded its writes to another set.",
-                now -> truth(now.hasYielded()));
+                now -> oneIf(now.hasYielded()));
         source.gauge(
                 "rrs.node.source.failing",
                 "1 on a master whose replication from an external source is failing.",
-                now -> truth(now.isFailing()));
+                now -> oneIf(now.isFailing()));
         source.gauge(
                 "rrs.node.source.lag.bytes",
                 "Replication lag of the master behind the external source, in bytes.",
@@ -172,7 +172,7 @@ final class NodeMetrics {
                 NodeView.Delays::scriptsKilled);
     }
 
-    private static double truth(boolean value) {
+    private static double oneIf(boolean value) {
         return value ? 1 : 0;
     }
 }

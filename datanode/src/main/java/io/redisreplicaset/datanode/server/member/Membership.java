@@ -118,7 +118,7 @@ public record Membership(
         }
 
         @Override
-        public void carryClients() {
+        public void handOffToNextMaster() {
             engine.handOffClients();
         }
     }

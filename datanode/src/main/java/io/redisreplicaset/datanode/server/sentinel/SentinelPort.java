@@ -39,7 +39,7 @@ public final class SentinelPort implements EventLoopTask {
         /// A loopback connection. Its address is unreliable: it may come from an administrator's port-forward,
         /// not from a peer.
         OVER_LOOPBACK,
-        FROM_AFAR
+        OVER_NETWORK
     }
 
     private final Settings settings; private final ClientRegistry clientRegistry;
@@ -162,7 +162,7 @@ public SidePort sidePort() { return side; }
         if (!client.isControl() || !connection.localAddress().endsWith(":" + nodePort)) {
             return AddressEvidence.NONE;
         }
-        return connection.isLoopback() ? AddressEvidence.OVER_LOOPBACK : AddressEvidence.FROM_AFAR;
+        return connection.isLoopback() ? AddressEvidence.OVER_LOOPBACK : AddressEvidence.OVER_NETWORK;
     }
 
     private void takeOwnHost(Client client) {

@@ -59,7 +59,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         this.handoff = handoff;
         this.mainLoop = mainLoop;
         this.pending = new QueryBuffer(
-                engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::hasRoomFor);
+                engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
         this.outputGuard = new OutputBufferLimiter(engine);
     }
 
@@ -155,10 +155,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         try {
             long maxBulkBytes = engine.settings().whole(Directives.PROTO_MAX_BULK_BYTES);
             boolean goesOn = true;
-            int lookedAt = 0;
+            int prefetchedTo = 0;
             while (goesOn && at < to) {
-                if (at >= lookedAt) {
-                    lookedAt = engine.prefetch(itsClient, buffer, at, to);
+                if (at >= prefetchedTo) {
+                    prefetchedTo = engine.prefetch(itsClient, buffer, at, to);
                 }
                 // Set the limits for every request, because the previous one may have been an AUTH that raises them.
                 parser.limits(maxBulkBytes, itsClient.isAuthenticated());
@@ -186,14 +186,14 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return engine.pressure().allocateArgument(length, parser.offHeapBytes());
     }
 
-    private boolean hasRoomFor(long size, boolean isSmall) {
-        QueryBufferBudget room = engine.clients().queryBufferBudget();
+    private boolean mayBuffer(long size, boolean isSmall) {
+        QueryBufferBudget inputBudget = engine.clients().queryBufferBudget();
         boolean isUnauthenticated = client != null && !client.isAuthenticated();
-        if ((isSmall ? room.hasForSmall(size) : room.has(size))
-                && (!isUnauthenticated || room.hasForUnauthenticated(size))) {
+        if ((isSmall ? inputBudget.hasForSmall(size) : inputBudget.has(size))
+                && (!isUnauthenticated || inputBudget.hasForUnauthenticated(size))) {
             return true;
         }
-        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size + " bytes of input; query buffers already use " + room.takenBytes() + " bytes of the heap");
+        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size + " bytes of input; query buffers already use " + inputBudget.takenBytes() + " bytes of the heap");
         close();
         return false;
     }
@@ -259,7 +259,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             prepare(bytes, offset, length).send();
             return;
         }
-        makeRoom(length);
+        reserveOutputBytes(length);
         if (length > 0 && !isClosing) {
             write(copyToBuffer(bytes, offset, length));
         }
@@ -267,7 +267,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public Outgoing prepare(byte[] bytes, int offset, int length) {
-        makeRoom(length);
+        reserveOutputBytes(length);
         PreparedOutput output = new PreparedOutput(this);
         output.append(bytes, offset, length);
         return output;
@@ -275,7 +275,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     @Override
     public Outgoing prepare(RespWriter replies) {
-        makeRoom(replies.length());
+        reserveOutputBytes(replies.length());
         PreparedOutput output = new PreparedOutput(this);
         replies.writeTo(output);
         return output;
@@ -296,9 +296,9 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return sharedOutput.get();
     }
 
-    private void makeRoom(int length) {
+    private void reserveOutputBytes(int length) {
         if (client != null && !isClosing) {
-            engine.outputRoom().reserveOutput(client, length);
+            engine.outputBudget().reserveOutput(client, length);
         }
     }
 

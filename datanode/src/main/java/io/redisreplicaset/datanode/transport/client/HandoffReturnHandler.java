@@ -32,10 +32,10 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
     /// Starts returning a client to the node that proxies it: replaces the session handler and sends the serialized
     /// session. Call it after the session's last reply.
     static void begin(MasterPort port, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
-        HandoffReturnHandler way = new HandoffReturnHandler(port, ofSession, buffered);
-        port.addClosing(way);
-        way.write(ProxyFrame.STATE, Unpooled.wrappedBuffer(buffered.state()));
-        way.sendOn();
+        HandoffReturnHandler handler = new HandoffReturnHandler(port, ofSession, buffered);
+        port.addClosing(handler);
+        handler.write(ProxyFrame.STATE, Unpooled.wrappedBuffer(buffered.state()));
+        handler.sendOn();
     }
 
     /// Times the handoff out, in case the proxy node is frozen or its client does not read replies.

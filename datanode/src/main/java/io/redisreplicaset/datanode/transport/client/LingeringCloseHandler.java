@@ -27,9 +27,9 @@ final class LingeringCloseHandler extends ChannelInboundHandlerAdapter implement
 
     /// Starts the lingering close by replacing the connection's proxy handler. Call it after the last reply is written.
     static void begin(MasterPort port, ChannelHandlerContext proxyContext) {
-        LingeringCloseHandler farewell = new LingeringCloseHandler(port, proxyContext);
-        port.addClosing(farewell);
-        ChannelHandlerContext ctx = farewell.context;
+        LingeringCloseHandler closer = new LingeringCloseHandler(port, proxyContext);
+        port.addClosing(closer);
+        ChannelHandlerContext ctx = closer.context;
         ctx.channel().config().setAutoRead(true);
         ChannelFuture _ = ctx.writeAndFlush(ctx.alloc().buffer(0)).addListener(written -> {
             if (written.isSuccess() && ctx.channel() instanceof DuplexChannel duplex) {

@@ -145,8 +145,8 @@ public final class Listeners {
         bindAll(settings, Directives.PORT, () -> standby == null ? bootstrap(ofSet) : memberBootstrap(standby, ofSet));
         bindAll(settings, Directives.TLS_PORT, () -> bootstrap(Optional.of(TlsDetectionHandler.Plain.CLOSED)));
         if (masterPort.isPresent()) {
-            MasterPort passages = masterPort.get();
-            bindAll(settings, Directives.REPLICASET_MASTER_PORT, () -> masterBootstrap(passages, ofSet));
+            MasterPort proxyPort = masterPort.get();
+            bindAll(settings, Directives.REPLICASET_MASTER_PORT, () -> masterBootstrap(proxyPort, ofSet));
             bindAll(settings, Directives.REPLICASET_SENTINEL_PORT, () -> bootstrap(ofSet));
         }
     }

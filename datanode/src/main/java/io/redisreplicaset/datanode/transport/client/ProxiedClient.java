@@ -78,13 +78,13 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
 
     /// Turns a local session into a proxied connection, because this node is no longer the master.
     static void fromSession(MasterPort port, Engine engine, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
-        ProxiedClient passage = new ProxiedClient(port, engine);
-        passage.buffered = buffered;
-        passage.context = IoThreadBridge.replaceSession(ofSession, passage);
-        passage.readMore(false);
+        ProxiedClient proxiedClient = new ProxiedClient(port, engine);
+        proxiedClient.buffered = buffered;
+        proxiedClient.context = IoThreadBridge.replaceSession(ofSession, proxiedClient);
+        proxiedClient.readMore(false);
         // Flush the local session's last replies.
-        passage.context().flush();
-        port.awaitMaster(passage);
+        proxiedClient.context().flush();
+        port.awaitMaster(proxiedClient);
     }
 
     private ChannelHandlerContext context() {

@@ -28,7 +28,7 @@ final class QueryBuffer {
 
     interface Sender {
         /// Whether the client may buffer `bytes` more. If not, this disconnects it.
-        boolean hasRoomFor(long bytes, boolean isSmall);
+        boolean mayBuffer(long bytes, boolean isSmall);
     }
 
     private final QueryBufferBudget budget;
@@ -122,7 +122,7 @@ final class QueryBuffer {
             return;
         }
         int size = sizeFor(length);
-        if (sender.hasRoomFor(size, true)) {
+        if (sender.mayBuffer(size, true)) {
             byte[] next = spare.take(size);
             System.arraycopy(source, from, next, 0, length);
             replacePending(next);
@@ -134,7 +134,7 @@ final class QueryBuffer {
         int needed = pendingLength + count;
         if (needed > pending.length) {
             int size = sizeFor(needed);
-            if (!sender.hasRoomFor(size, false)) {
+            if (!sender.mayBuffer(size, false)) {
                 return;
             }
             byte[] next = spare.take(size);
@@ -156,8 +156,8 @@ final class QueryBuffer {
             known = Math.max(known, parser.parsedBytes() * 5L / 4);
         }
         long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES)));
-        boolean hasRoom = budget.has(size);
-        return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+        boolean fitsBudget = budget.has(size);
+        return fitsBudget ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
     }
 
     private void replacePending(byte[] next) {
@@ -168,7 +168,7 @@ final class QueryBuffer {
     /// Charges the per-argument overhead of an incomplete request to the memory budget.
     void countArguments() {
         long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
-        if (bytes <= argumentsBytes || sender.hasRoomFor(bytes - argumentsBytes, bytes < MainEventLoop.READ_BYTES)) {
+        if (bytes <= argumentsBytes || sender.mayBuffer(bytes - argumentsBytes, bytes < MainEventLoop.READ_BYTES)) {
             budget.resized(argumentsBytes, bytes);
             argumentsBytes = bytes;
         }

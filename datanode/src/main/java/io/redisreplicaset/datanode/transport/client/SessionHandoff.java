@@ -37,9 +37,9 @@ final class SessionHandoff {
     }
 
     static SessionHandoff ofMasterPort(Engine engine, MasterPort port) {
-        SessionHandoff carriage = new SessionHandoff(engine, Optional.of(port));
-        carriage.origin = Origin.MASTER_PORT;
-        return carriage;
+        SessionHandoff handoff = new SessionHandoff(engine, Optional.of(port));
+        handoff.origin = Origin.MASTER_PORT;
+        return handoff;
     }
 
     /// Stores the serialized session of a client that another node is about to proxy here with `REPLICASET CARRY`.

@@ -51,7 +51,7 @@ final class StandbyLoop {
 
     /// Limits the connections that were accepted while the main thread is busy and still wait for it. At the limit,
     /// the oldest unauthenticated one is closed.
-    private static final int MAX_NEWCOMERS = 1024;
+    private static final int MAX_WAITING_CONNECTIONS = 1024;
 
     /// The minimum age at which a connection waiting for the main thread may be closed to admit a new one. A burst
     /// of connections thus survives a short delay.
@@ -65,7 +65,7 @@ final class StandbyLoop {
 
     private record Arrival(Channel channel, EventLoop home) {}
 
-    private static final class Newcomer {
+    private static final class WaitingConnection {
         final long cameNanos;
         boolean isLoggedIn;
 
@@ -73,7 +73,7 @@ final class StandbyLoop {
         @Nullable
         Runnable resume;
 
-        Newcomer(long cameNanos) {
+        WaitingConnection(long cameNanos) {
             this.cameNanos = cameNanos;
         }
     }
@@ -88,7 +88,7 @@ final class StandbyLoop {
     /// thread is busy.
     private final Queue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
-    private final Map<Channel, Newcomer> newcomers = new LinkedHashMap<>();
+    private final Map<Channel, WaitingConnection> waitingConnections = new LinkedHashMap<>();
     private final Set<ControlConnection> connections = new LinkedHashSet<>();
     private final Set<Channel> pausedListeners = new LinkedHashSet<>();
     private final AtomicBoolean isMainCalled = new AtomicBoolean();
@@ -166,32 +166,32 @@ final class StandbyLoop {
 
     private void mainIsBack() {
         List<Runnable> due = new ArrayList<>();
-        newcomers.values().removeIf(newcomer -> newcomer.resume != null && due.add(newcomer.resume));
+        waitingConnections.values().removeIf(waitingConnection -> waitingConnection.resume != null && due.add(waitingConnection.resume));
         due.forEach(Runnable::run);
         resumeAccepting();
     }
 
     private void takeArrivals() {
-        while (!arrivals.isEmpty() && (newcomers.size() < MAX_NEWCOMERS || closeOldestNewcomer())) {
+        while (!arrivals.isEmpty() && (waitingConnections.size() < MAX_WAITING_CONNECTIONS || closeOldestWaiting())) {
             Arrival next = arrivals.poll();
             if (next != null) {
                 Channel channel = next.channel;
-                newcomers.put(channel, new Newcomer(mainLoop.nanos()));
+                waitingConnections.put(channel, new WaitingConnection(mainLoop.nanos()));
                 ChannelFuture _ = loop.register(channel);
-                ChannelFuture _ = channel.closeFuture().addListener(_ -> loop.execute(() -> newcomers.remove(channel)));
+                ChannelFuture _ = channel.closeFuture().addListener(_ -> loop.execute(() -> waitingConnections.remove(channel)));
             }
         }
         resumeAccepting();
     }
 
-    private boolean closeOldestNewcomer() {
-        Optional<Channel> oldest = newcomers.entrySet().stream()
+    private boolean closeOldestWaiting() {
+        Optional<Channel> oldest = waitingConnections.entrySet().stream()
                 .filter(entry -> !entry.getValue().isLoggedIn)
                 .findFirst()
                 .filter(entry -> mainLoop.nanos() - entry.getValue().cameNanos >= MIN_STAY_NANOS)
                 .map(Map.Entry::getKey);
         oldest.ifPresent(channel -> {
-            newcomers.remove(channel);
+            waitingConnections.remove(channel);
             ChannelActions.close(channel);
         });
         return oldest.isPresent();
@@ -207,19 +207,19 @@ final class StandbyLoop {
     /// Runs `resume` on this loop once the main thread is free, or immediately if the channel is not waiting for it. A
     /// later call for the same channel replaces the callback.
     void whenMainIsBack(Channel channel, Runnable resume) {
-        Newcomer newcomer = newcomers.get(channel);
-        if (newcomer == null) {
+        WaitingConnection waitingConnection = waitingConnections.get(channel);
+        if (waitingConnection == null) {
             resume.run();
         } else {
-            newcomer.resume = resume;
+            waitingConnection.resume = resume;
             callMain();
         }
     }
 
     void loggedIn(Channel channel) {
-        Newcomer newcomer = newcomers.get(channel);
-        if (newcomer != null) {
-            newcomer.isLoggedIn = true;
+        WaitingConnection waitingConnection = waitingConnections.get(channel);
+        if (waitingConnection != null) {
+            waitingConnection.isLoggedIn = true;
         }
     }
 

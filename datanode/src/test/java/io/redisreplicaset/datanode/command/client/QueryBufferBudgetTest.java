@@ -8,47 +8,47 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class QueryBufferBudgetTest {
-    private final QueryBufferBudget room = new QueryBufferBudget(1_000);
+    private final QueryBufferBudget budget = new QueryBufferBudget(1_000);
 
     @Test
     void all_clients_share_it() {
-        room.resized(0, 600);
+        budget.resized(0, 600);
 
-        assertThat(room.has(400)).isTrue();
-        assertThat(room.has(401)).isFalse();
-        assertThat(room.hasForSmall(401)).isTrue();
-        assertThat(room.hasForSmall(526)).isFalse();
+        assertThat(budget.has(400)).isTrue();
+        assertThat(budget.has(401)).isFalse();
+        assertThat(budget.hasForSmall(401)).isTrue();
+        assertThat(budget.hasForSmall(526)).isFalse();
     }
 
     @Test
     void what_is_given_back_is_free_again() {
-        room.resized(0, 1_000);
-        room.resized(1_000, 0);
+        budget.resized(0, 1_000);
+        budget.resized(1_000, 0);
 
-        assertThat(room.takenBytes()).isZero();
+        assertThat(budget.takenBytes()).isZero();
     }
 
     @Test
     void a_request_that_waits_counts_until_it_is_let_go() {
-        Request kept = room.keep(Request.of("SET", "a", "x".repeat(500)));
+        Request kept = budget.keep(Request.of("SET", "a", "x".repeat(500)));
 
-        assertThatThrownBy(() -> room.keep(Request.of("SET", "a", "x".repeat(500))))
+        assertThatThrownBy(() -> budget.keep(Request.of("SET", "a", "x".repeat(500))))
                 .isInstanceOf(ErrorReply.class)
                 .hasMessageStartingWith("OOM");
-        room.free(kept);
+        budget.free(kept);
 
-        assertThat(room.takenBytes()).isZero();
+        assertThat(budget.takenBytes()).isZero();
     }
 
     @Test
     void names_that_clients_watch_or_listen_to_share_it() {
         KeyBytes name = new KeyBytes(new byte[700]);
-        room.keep(name);
+        budget.keep(name);
 
-        assertThatThrownBy(() -> room.keep(name)).isInstanceOf(ErrorReply.class).hasMessageStartingWith("OOM ");
+        assertThatThrownBy(() -> budget.keep(name)).isInstanceOf(ErrorReply.class).hasMessageStartingWith("OOM ");
 
-        room.free(name);
-        assertThat(room.takenBytes()).isZero();
+        budget.free(name);
+        assertThat(budget.takenBytes()).isZero();
     }
 
     @Test

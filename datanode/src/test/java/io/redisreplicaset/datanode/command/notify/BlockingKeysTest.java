@@ -34,8 +34,8 @@ final class BlockingKeysTest {
 
     private BlockReason.ForKeys wait(int database, String... names) {
         List<KeyBytes> keys = Arrays.stream(names).map(BlockingKeysTest::key).toList();
-        QueryBufferBudget room = node.core.clientState().clients().queryBufferBudget();
-        return new BlockReason.ForKeys(Request.of("BLPOP"), room, database, keys, Long.MAX_VALUE, false);
+        QueryBufferBudget budget = node.core.clientState().clients().queryBufferBudget();
+        return new BlockReason.ForKeys(Request.of("BLPOP"), budget, database, keys, Long.MAX_VALUE, false);
     }
 
     private void touch(int database, String name) {
@@ -59,7 +59,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void tells_each_changed_key_once_and_in_order() {
+    void reports_each_changed_key_once_and_in_order() {
         waits.add(first, wait(0, "a", "b", "c"));
 
         touch(0, "b");
@@ -71,7 +71,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void notes_nothing_that_nobody_waits_for() {
+    void ignores_keys_without_blocked_clients() {
         waits.add(first, wait(0, "a"));
 
         touch(0, "other");
@@ -81,7 +81,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void knows_who_came_first_and_forgets_who_waits_no_more() {
+    void serves_clients_in_order_and_forgets_unblocked_ones() {
         BlockReason.ForKeys itsWait = wait(0, "a", "b");
         waits.add(second, itsWait);
         waits.add(first, wait(0, "a"));
@@ -104,7 +104,7 @@ final class BlockingKeysTest {
     }
 
     @Test
-    void nobody_has_a_turn_behind_the_one_who_took_the_last_element() {
+    void no_client_is_served_after_the_last_element_is_taken() {
         waits.add(first, wait(0, "a"));
         waits.add(second, wait(0, "a"));
         List<Client> served = new ArrayList<>();

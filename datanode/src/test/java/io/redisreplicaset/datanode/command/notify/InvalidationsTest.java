@@ -19,23 +19,23 @@ final class InvalidationsTest {
         reader.send("CLIENT TRACKING ON");
     }
 
-    private String news() {
-        node.turn();
+    private String receivedPushes() {
+        node.runIteration();
         return reader.received();
     }
 
     @Test
-    void a_key_that_expires_on_its_own_is_told() {
+    void active_expiry_invalidates_the_key() {
         writer.send("SET k 1 PX 1000");
         reader.send("GET k");
 
-        node.pass(2_000);
+        node.advanceTime(2_000);
 
         assertThat(reader.received()).isEqualTo(">[\"invalidate\", [\"k\"]]");
     }
 
     @Test
-    void a_key_that_is_evicted_is_told_before_the_reply_of_the_command_that_needed_its_memory() {
+    void an_evicted_key_is_invalidated_before_the_reply_of_the_command_that_evicted_it() {
         writer.send("CONFIG SET maxmemory-policy volatile-random");
         writer.send("SET k 1 EX 1000");
         writer.send("SET big " + "x".repeat(1000));
@@ -46,7 +46,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void a_change_that_comes_from_upstream_is_told() {
+    void a_replicated_write_invalidates_the_key() {
         reader.send("GET k");
 
         node.fromUpstream("SET", "k", "1");
@@ -55,7 +55,7 @@ final class InvalidationsTest {
     }
 
     @Test
-    void a_client_hears_that_the_one_is_gone_that_was_to_hear_for_it() {
+    void a_client_is_notified_that_its_redirect_target_has_disconnected() {
         ClientUnderTest listener = node.client();
         long id = listener.client().id();
         reader.send("CLIENT TRACKING ON REDIRECT " + id);
@@ -75,7 +75,7 @@ final class InvalidationsTest {
 
         writer.send("CONFIG SET tracking-table-max-keys 1");
 
-        assertThat(news()).isEqualTo(">[\"invalidate\", [\"a\"]]\n>[\"invalidate\", [\"b\"]]");
+        assertThat(receivedPushes()).isEqualTo(">[\"invalidate\", [\"a\"]]\n>[\"invalidate\", [\"b\"]]");
         assertThat(writer.send("INFO stats")).contains("tracking_total_keys:1", "tracking_total_items:1");
     }
 
@@ -86,13 +86,13 @@ final class InvalidationsTest {
 
         writer.send("DEBUG POPULATE 12000");
 
-        assertThat(news()).isEqualTo(">[\"invalidate\", null]");
+        assertThat(receivedPushes()).isEqualTo(">[\"invalidate\", null]");
         writer.send("SET key:1 x");
-        assertThat(news()).isEqualTo(">[\"invalidate\", [\"key:1\"]]");
+        assertThat(receivedPushes()).isEqualTo(">[\"invalidate\", [\"key:1\"]]");
     }
 
     @Test
-    void what_a_client_and_somebody_else_have_changed_is_told_though_it_wants_no_echo() {
+    void noloop_still_invalidates_a_key_that_another_client_also_changed() {
         reader.send("CLIENT TRACKING OFF");
         reader.send("CLIENT TRACKING ON BCAST NOLOOP");
 
@@ -100,7 +100,7 @@ final class InvalidationsTest {
         writer.send("SET ours 2");
         reader.send("SET ours 3");
 
-        assertThat(news()).isEqualTo(">[\"invalidate\", [\"ours\"]]");
+        assertThat(receivedPushes()).isEqualTo(">[\"invalidate\", [\"ours\"]]");
     }
 
     @Test

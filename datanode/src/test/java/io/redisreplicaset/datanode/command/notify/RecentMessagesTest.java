@@ -8,7 +8,7 @@ final class RecentMessagesTest {
     private final RecentMessages recent = new RecentMessages();
 
     @Test
-    void are_not_all_for_who_left_before_this_mastership_began() {
+    void are_incomplete_for_a_subscriber_that_left_before_this_mastership() {
         assertThat(recent.areAllSince(100)).isFalse();
 
         recent.keepFrom(100, 0);
@@ -30,7 +30,7 @@ final class RecentMessagesTest {
     }
 
     @Test
-    void are_all_given_up_where_one_has_no_room() {
+    void are_all_dropped_when_one_exceeds_the_limit() {
         recent.keepFrom(100, 0);
 
         recent.add(false, new byte[1], new byte[(int) RecentMessages.MAX_BYTES]);

@@ -46,7 +46,7 @@ final class TrackingTableTest {
     }
 
     @Test
-    void gives_back_all_room_that_keys_took() {
+    void releases_the_budget_of_removed_keys() {
         for (int round = 0; round < 100; round++) {
             keys.add(key("a"), 1);
             keys.add(key("a"), 2);

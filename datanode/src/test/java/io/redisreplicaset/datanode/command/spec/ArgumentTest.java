@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ArgumentTest {
     @Test
-    void reads_all_that_can_be_said_of_one_argument() {
+    void parses_every_attribute_of_an_argument() {
         assertThat(Argument.parse("[GET=weight:pattern1@2.8.0~7.0.0...!]"))
                 .containsExactly(new Argument(
                         "weight",
@@ -24,7 +24,7 @@ final class ArgumentTest {
     }
 
     @Test
-    void tells_types_by_their_shape() {
+    void infers_types_from_syntax() {
         assertThat(Argument.parse("key member NX 'ID' '*'=auto:token limit(offset count) where(LEFT|RIGHT)"))
                 .extracting(each -> each.name() + " " + each.type())
                 .containsExactly(

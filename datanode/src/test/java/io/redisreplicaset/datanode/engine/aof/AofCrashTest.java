@@ -32,22 +32,22 @@ final class AofCrashTest {
     private record Found(long count, long offset, boolean isVouchedFor) {}
 
     /// Increments counters across a first start, AOF rewrites and a full sync.
-    private final class Life {
+    private final class Scenario {
         final Path directory = Files.createTempDirectory(root, "life");
         final AofNode node = new AofNode(directory, true);
         final Map<Long, Long> countAt = new HashMap<>(Map.of(0L, 0L));
         final List<ClientUnderTest> writers = new ArrayList<>();
         long answered;
         int calls;
-        boolean isMended;
+        boolean isDiskFixed;
 
         /// @param refused the number of the call that fails, or 0
-        Life(int refused, boolean crashesEverywhere) throws IOException {
+        Scenario(int refused, boolean crashesEverywhere) throws IOException {
             node.volume.refuses = _ -> {
                 if (crashesEverywhere) {
                     crash();
                 }
-                return !isMended && ++calls == refused;
+                return !isDiskFixed && ++calls == refused;
             };
         }
 
@@ -56,8 +56,8 @@ final class AofCrashTest {
                 count();
                 whileBaseIsWritten(() -> node.client.send("BGREWRITEAOF"));
                 whileBaseIsWritten(node.file::dataIsReplaced);
-                isMended = true;
-                node.pass(10_000);
+                isDiskFixed = true;
+                node.advanceTime(10_000);
                 count();
                 assertThat(answered).as(node.log()).isEqualTo(countAt.size() - 1);
             }
@@ -66,25 +66,25 @@ final class AofCrashTest {
         }
 
         void whileBaseIsWritten(Runnable cause) {
-            node.walker.hangs = true;
+            node.snapshotRunner.hangs = true;
             cause.run();
             count();
             count();
-            node.walker.hangs = false;
-            node.pass(1000);
+            node.snapshotRunner.hangs = false;
+            node.advanceTime(1000);
             count();
         }
 
         void count() {
             ClientUnderTest writer = node.node.client();
             writers.add(writer);
-            hear(writer.sendTogether("MULTI", "INCR a", "INCR b", "EXEC"));
+            recordReplies(writer.sendPipeline("MULTI", "INCR a", "INCR b", "EXEC"));
             countAt.putIfAbsent(node.offset(), (long) countAt.size());
-            node.settle();
-            writers.forEach(each -> hear(each.received()));
+            node.runUntilIdle();
+            writers.forEach(each -> recordReplies(each.received()));
         }
 
-        void hear(String replies) {
+        void recordReplies(String replies) {
             Matcher count = Pattern.compile(":(\\d+)]").matcher(replies);
             if (count.find()) {
                 answered = Math.max(answered, Long.parseLong(count.group(1)));
@@ -92,8 +92,8 @@ final class AofCrashTest {
         }
 
         void crash() {
-            writers.forEach(each -> hear(each.received()));
-            for (Map<Path, String> files : node.volume.remains()) {
+            writers.forEach(each -> recordReplies(each.received()));
+            for (Map<Path, String> files : node.volume.crashStates()) {
                 Map<Path, String> relative = within(directory, files);
                 Found found = known.computeIfAbsent(relative, AofCrashTest.this::restartOn);
                 assertThat(found.count)
@@ -143,7 +143,7 @@ final class AofCrashTest {
 
     @Test
     void a_crash_at_any_call_loses_nothing_that_was_answered_or_acked() throws IOException {
-        Life life = new Life(0, true);
+        Scenario life = new Scenario(0, true);
 
         life.live();
 
@@ -159,10 +159,10 @@ final class AofCrashTest {
         long maxLost = 0;
 
         for (int answered = 1; answered <= 3 * writesASecond; answered++) {
-            assertThat(node.client.sendTogether("MULTI", "INCR a", "INCR b", "EXEC"))
+            assertThat(node.client.sendPipeline("MULTI", "INCR a", "INCR b", "EXEC"))
                     .contains(":" + answered + "]");
-            node.pass(1000 / writesASecond);
-            for (Map<Path, String> files : node.volume.remains()) {
+            node.advanceTime(1000 / writesASecond);
+            for (Map<Path, String> files : node.volume.crashStates()) {
                 Found found = known.computeIfAbsent(within(directory, files), this::restartOn);
                 maxLost = Math.max(maxLost, answered - found.count);
             }
@@ -174,11 +174,11 @@ final class AofCrashTest {
 
     @Test
     void after_any_refused_call_the_node_writes_again_and_has_lost_nothing() throws IOException {
-        Life undisturbed = new Life(0, false);
+        Scenario undisturbed = new Scenario(0, false);
         undisturbed.live();
 
         for (int call = 1; call <= undisturbed.calls; call++) {
-            new Life(call, Boolean.getBoolean("aof.all")).live();
+            new Scenario(call, Boolean.getBoolean("aof.all")).live();
         }
         System.out.println(known.size() + " different folders");
     }
@@ -188,12 +188,12 @@ final class AofCrashTest {
     /// Returns every directory state that a crash can leave during startup on these files: before each file system
     /// call and at the end, also when any one call fails.
     ///
-    /// @param telltale a file system call that must occur, to prove that startup took the path under test
-    private Set<Map<Path, String>> remainsOfStart(Map<Path, String> files, String telltale, String... configuration)
+    /// @param requiredCall a file system call that must occur, to prove that startup took the path under test
+    private Set<Map<Path, String>> remainsOfStart(Map<Path, String> files, String requiredCall, String... configuration)
             throws IOException {
         Set<Map<Path, String>> remains = new HashSet<>();
         List<String> undisturbed = start(files, 0, remains, configuration);
-        assertThat(undisturbed).contains(telltale);
+        assertThat(undisturbed).contains(requiredCall);
         for (int call = 1; call <= undisturbed.size(); call++) {
             List<String> _ = start(files, call, remains, configuration);
         }
@@ -207,7 +207,7 @@ final class AofCrashTest {
             throws IOException {
         Path directory = directoryWith(files);
         AofNode node = new AofNode(directory, true, configuration);
-        Runnable crash = () -> node.volume.remains().forEach(left -> remains.add(within(directory, left)));
+        Runnable crash = () -> node.volume.crashStates().forEach(left -> remains.add(within(directory, left)));
         List<String> calls = new ArrayList<>();
         node.volume.adopt(directory);
         node.volume.refuses = call -> {
@@ -226,12 +226,12 @@ final class AofCrashTest {
         Path directory = Files.createTempDirectory(root, "life");
         AofNode node = AofNode.member(directory);
         for (int i = 0; i < 2; i++) {
-            node.client.sendTogether("MULTI", "INCR a", "INCR b", "EXEC");
-            node.settle();
+            node.client.sendPipeline("MULTI", "INCR a", "INCR b", "EXEC");
+            node.runUntilIdle();
         }
         node.end();
-        assertThat(node.volume.remains()).hasSize(1);
-        return within(directory, node.volume.remains().iterator().next());
+        assertThat(node.volume.crashStates()).hasSize(1);
+        return within(directory, node.volume.crashStates().iterator().next());
     }
 
     @Test
@@ -244,7 +244,7 @@ final class AofCrashTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"appendonly no", "appendonly yes"})
-    void data_and_place_outlast_any_crash_while_a_snapshot_replaces_the_file(String nextStart) throws IOException {
+    void data_and_offset_survive_any_crash_while_a_snapshot_replaces_the_aof(String nextStart) throws IOException {
         Map<Path, String> files = countedToTwo();
         long offset = restartOn(files).offset;
 

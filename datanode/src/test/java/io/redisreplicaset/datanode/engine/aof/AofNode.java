@@ -14,10 +14,10 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.FaultyVolume;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,14 +36,14 @@ final class AofNode implements AofHistory, ProcessExit {
     final EngineUnderTest node;
     final ClientUnderTest client;
     final FaultyVolume volume = new FaultyVolume();
-    final DiskInTurns worker = new DiskInTurns();
-    final WalksInTurns walker = new WalksInTurns(_ -> {});
+    final ManualDiskWorker worker = new ManualDiskWorker();
+    final ManualSnapshotExecutor snapshotRunner = new ManualSnapshotExecutor(_ -> {});
     final AppendOnlyFile file;
     final AofStartupLoader start;
 
     private final Path directory;
     private final boolean isMember;
-    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
+    private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
     private final List<EventLoopTask> parts;
 
     boolean vouches;
@@ -61,22 +61,22 @@ final class AofNode implements AofHistory, ProcessExit {
                 Stream.of("appendonly yes", "appendfsync always", "enable-debug-command yes", "dir " + directory);
         node = new EngineUnderTest(
                 Stream.concat(usual, Stream.of(configuration)).toArray(String[]::new));
-        SnapshotDisk disk = volume.snapshots(worker, ownerTasks::add);
-        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, walker, ownerTasks::add);
+        SnapshotDisk disk = volume.snapshots(worker, mainThreadTasks::add);
+        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, snapshotRunner, mainThreadTasks::add);
         SnapshotLoads loads = new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState());
         file = new AppendOnlyFile(
                 node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath(), node.core.memoryLimits(),
                 new AppendOnlyFile.Ports(
-                        volume, worker, ownerTasks::add, disk, walks, loads, () -> node.engine, isMember),
+                        volume, worker, mainThreadTasks::add, disk, scheduler, loads, () -> node.engine, isMember),
                 this);
         file.watchConfig(node.config);
         RdbStartupLoader snapshot = new RdbStartupLoader(node.core.env(), node.core.dataset(), loads, disk, this);
         start = new AofStartupLoader(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath().aofBuffer(), node.core.memoryLimits(), file, snapshot, this);
-        parts = List.of(walks, file, snapshot, start);
+        parts = List.of(scheduler, file, snapshot, start);
         client = node.client();
     }
 
-    static AofNode alone(Path directory, String... configuration) {
+    static AofNode standalone(Path directory, String... configuration) {
         return new AofNode(directory, false, configuration).started();
     }
 
@@ -97,43 +97,43 @@ final class AofNode implements AofHistory, ProcessExit {
             }
         });
         for (int i = 0; i < 1000 && !isServing && !hasExited; i++) {
-            turn();
+            runIteration();
         }
         assertThat(isServing || hasExited).as(log()).isTrue();
         if (isServing) {
-            settle();
+            runUntilIdle();
         }
         return this;
     }
 
     /// Runs one event-loop iteration, then the pending work of the snapshot and disk threads.
-    void turn() {
-        for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
+    void runIteration() {
+        for (Runnable task = mainThreadTasks.poll(); task != null; task = mainThreadTasks.poll()) {
             task.run();
         }
         parts.forEach(part -> part.endOfIteration(node.clock.nanos()));
-        node.turn();
-        walker.run();
+        node.runIteration();
+        snapshotRunner.run();
         worker.run();
     }
 
     /// Runs enough event-loop iterations to finish an AOF rewrite.
-    void settle() {
+    void runUntilIdle() {
         for (int i = 0; i < 12; i++) {
-            turn();
+            runIteration();
         }
     }
 
-    void pass(long millis) {
+    void advanceTime(long millis) {
         node.clock.advanceMillis(millis);
         file.tick(node.clock.nanos());
-        settle();
+        runUntilIdle();
     }
 
     /// Sends a command, runs the pending disk work, and returns the reply.
     String ask(String line) {
         String atOnce = client.send(line);
-        settle();
+        runUntilIdle();
         return atOnce + client.received();
     }
 
@@ -178,8 +178,8 @@ final class AofNode implements AofHistory, ProcessExit {
     }
 
     @Override
-    public void stored(AofCommitRecord seal) {
-        storedOffset = seal.offset();
+    public void stored(AofCommitRecord commitRecord) {
+        storedOffset = commitRecord.offset();
     }
 
     @Override

@@ -30,8 +30,8 @@ final class AofStartupLoaderTest {
         Path increment = first.part("1.incr.aof");
         int sound = (int) Files.size(increment);
         long offset = isMember ? first.offset() : 0;
-        first.client.sendTogether("MULTI", "INCR a", "INCR a", "EXEC");
-        first.settle();
+        first.client.sendPipeline("MULTI", "INCR a", "INCR a", "EXEC");
+        first.runUntilIdle();
         byte[] whole = Files.readAllBytes(increment);
 
         for (int length = sound; length < whole.length; length++) {
@@ -49,29 +49,29 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_torn_end_is_refused_where_that_is_wanted_or_another_part_follows() throws IOException {
-        AofNode first = AofNode.alone(directory);
+        AofNode first = AofNode.standalone(directory);
         Files.writeString(first.part("1.incr.aof"), "*2\r\n$4");
-        assertThat(AofNode.alone(directory, "aof-load-truncated no").log())
+        assertThat(AofNode.standalone(directory, "aof-load-truncated no").log())
                 .contains("at offset 0: expected a complete write, got 6 bytes");
 
         Files.createFile(first.part("2.incr.aof"));
         Files.writeString(
                 first.part("manifest"), "file appendonly.aof.2.incr.aof seq 2 type i\n", StandardOpenOption.APPEND);
 
-        assertThat(AofNode.alone(directory).log()).endsWith("and it is not the last AOF file. Exiting.");
+        assertThat(AofNode.standalone(directory).log()).endsWith("and it is not the last AOF file. Exiting.");
         assertThat(first.part("1.incr.aof")).hasSize(6);
     }
 
     @Test
     void a_rewrite_that_a_crash_has_ended_is_due_again_at_the_next_start() {
-        AofNode first = AofNode.alone(directory, "auto-aof-rewrite-min-size 1kb");
+        AofNode first = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
         first.ask("SET a " + "x".repeat(2000));
-        first.walker.hangs = true;
-        first.pass(100);
+        first.snapshotRunner.hangs = true;
+        first.advanceTime(100);
         assertThat(first.info()).contains("aof_rewrite_in_progress:1");
 
-        AofNode again = AofNode.alone(directory, "auto-aof-rewrite-min-size 1kb");
-        again.pass(100);
+        AofNode again = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
+        again.advanceTime(100);
 
         assertThat(again.part("2.base.rdb")).exists();
         assertThat(again.part("1.incr.aof")).doesNotExist();
@@ -79,13 +79,13 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_file_that_is_mostly_its_base_is_not_rewritten_at_the_start() {
-        AofNode first = AofNode.alone(directory, "rdbcompression no");
+        AofNode first = AofNode.standalone(directory, "rdbcompression no");
         first.ask("SET a " + "x".repeat(2000));
         first.ask("BGREWRITEAOF");
         first.ask("SET b 1");
 
-        AofNode again = AofNode.alone(directory, "auto-aof-rewrite-min-size 1kb");
-        again.pass(100);
+        AofNode again = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
+        again.advanceTime(100);
 
         assertThat(again.info())
                 .contains(
@@ -126,7 +126,7 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_member_keeps_its_data_and_its_place_when_the_file_goes_and_comes_again() {
+    void a_member_keeps_its_data_and_offset_when_the_aof_is_disabled_and_enabled() {
         AofNode first = AofNode.member(directory);
         first.ask("SET a 1");
 
@@ -165,12 +165,12 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void commands_that_another_server_has_appended_leave_no_place_in_the_history() throws IOException {
+    void commands_appended_by_another_server_invalidate_the_replication_position() throws IOException {
         AofNode first = AofNode.member(directory);
         first.ask("INCR a");
         Files.writeString(first.part("1.incr.aof"), "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n", StandardOpenOption.APPEND);
 
-        AofNode again = AofNode.alone(directory);
+        AofNode again = AofNode.standalone(directory);
 
         assertThat(again.ask("GET a")).isEqualTo("\"2\"");
         assertThat(again.loaded.position()).isEmpty();
@@ -179,7 +179,7 @@ final class AofStartupLoaderTest {
     @Test
     void a_member_starts_although_a_write_rests_on_what_a_script_did_not_replicate() {
         AofNode first = AofNode.member(directory);
-        first.node.surroundings.isMember = true;
+        first.node.dependencies.isMember = true;
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
         assertThat(first.ask("RENAME quiet a")).isEqualTo("+OK");
 
@@ -190,7 +190,7 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_key_does_not_expire_before_the_last_command_is_loaded() {
-        AofNode first = AofNode.alone(directory);
+        AofNode first = AofNode.standalone(directory);
         first.ask("SET a 1 PX 1000");
         first.ask("BGREWRITEAOF");
         first.ask("PERSIST a");
@@ -200,7 +200,7 @@ final class AofStartupLoaderTest {
         later.start.begin(true, _ -> {});
         for (int i = 0; i < 20; i++) {
             later.node.clock.advanceMillis(200);
-            later.turn();
+            later.runIteration();
         }
 
         assertThat(later.ask("GET a")).isEqualTo("\"1\"");
@@ -208,17 +208,17 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_command_that_fails_is_passed_over_as_in_redis_unless_that_is_to_stop_the_node() {
-        AofNode first = AofNode.alone(directory);
+        AofNode first = AofNode.standalone(directory);
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
         first.ask("RENAME quiet a");
         first.ask("SET b 2");
 
-        AofNode again = AofNode.alone(directory);
+        AofNode again = AofNode.standalone(directory);
 
         assertThat(again.hasExited).as(again.log()).isFalse();
         assertThat(again.ask("GET b")).isEqualTo("\"2\"");
         assertThat(again.log()).contains("Failed command 'rename'", "ERR no such key");
-        assertThat(AofNode.alone(directory, "propagation-error-behavior panic").hasExited)
+        assertThat(AofNode.standalone(directory, "propagation-error-behavior panic").hasExited)
                 .isTrue();
     }
 
@@ -232,10 +232,10 @@ final class AofStartupLoaderTest {
                 "MULTI, RENAME none other, SELECT 99, EXEC"
             })
     void a_command_that_fails_whatever_the_data_are_stops_the_start(String commands) throws IOException {
-        AofNode first = AofNode.alone(directory);
+        AofNode first = AofNode.standalone(directory);
         append(first, commands.split(", "));
 
-        assertThat(AofNode.alone(directory).hasExited).isTrue();
+        assertThat(AofNode.standalone(directory).hasExited).isTrue();
     }
 
     private static void append(AofNode to, String... commands) throws IOException {
@@ -249,12 +249,12 @@ final class AofStartupLoaderTest {
     }
 
     @Test
-    void a_command_that_was_passed_over_leaves_no_place_in_the_history() {
+    void a_skipped_command_invalidates_the_replication_position() {
         AofNode first = AofNode.member(directory); // writes commit records, but its engine acts as standalone
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
         first.ask("RENAME quiet a");
 
-        AofNode again = AofNode.alone(directory);
+        AofNode again = AofNode.standalone(directory);
 
         assertThat(again.log()).contains("Skipping the command");
         assertThat(again.loaded.position()).isEmpty();
@@ -263,18 +263,18 @@ final class AofStartupLoaderTest {
     /// A restarted node resumes replication from its AOF and its replicas keep their data, so the two must match.
     @Test
     void the_file_has_what_a_script_gave_to_the_replicas() {
-        AofNode.alone(directory).ask("EVAL redis.set_repl(redis.REPL_REPLICA);redis.call('set','a','1') 0");
+        AofNode.standalone(directory).ask("EVAL redis.set_repl(redis.REPL_REPLICA);redis.call('set','a','1') 0");
 
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"1\"");
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"1\"");
     }
 
     @Test
     void a_base_of_commands_restores_a_stream_whose_last_id_was_set_below_a_deleted_one() {
-        AofNode first = AofNode.alone(directory, "aof-use-rdb-preamble no");
+        AofNode first = AofNode.standalone(directory, "aof-use-rdb-preamble no");
         List.of("XADD s 1-0 a b", "XADD s 5-0 a b", "XDEL s 5-0", "XSETID s 2-0", "BGREWRITEAOF")
                 .forEach(first::ask);
 
-        AofNode again = AofNode.alone(directory, "propagation-error-behavior panic");
+        AofNode again = AofNode.standalone(directory, "propagation-error-behavior panic");
 
         assertThat(again.hasExited).as(again.log()).isFalse();
         assertThat(again.ask("XINFO STREAM s")).isEqualTo(first.ask("XINFO STREAM s"));

@@ -25,8 +25,8 @@ final class AofTornEndTest {
 
     /// @return the content of the incremental AOF file after the write
     private byte[] write(AofNode node, String... commands) throws IOException {
-        node.client.sendTogether(commands);
-        node.pass(2);
+        node.client.sendPipeline(commands);
+        node.advanceTime(2);
         return Files.readAllBytes(increment());
     }
 
@@ -58,7 +58,7 @@ final class AofTornEndTest {
     }
 
     @Test
-    void a_torn_value_may_look_like_a_seal() throws IOException {
+    void a_torn_value_may_resemble_a_commit_record() throws IOException {
         AofNode node = AofNode.member(directory);
         write(node, "INCR a");
         byte[] whole = write(node, "SET b x\r\n#RRS-AT:1\r\n" + LONG);
@@ -95,13 +95,13 @@ final class AofTornEndTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_missing_sector_is_damage_once_a_later_write_tells_of_its_fsync(boolean isFirstSector) throws IOException {
+    void a_missing_sector_is_corruption_once_a_later_write_records_its_fsync(boolean isFirstSector) throws IOException {
         AofNode node = new AofNode(directory, true, "appendfsync everysec");
         node.vouches = false;
         int sound = write(node.started(), "INCR a").length;
         write(node, "SET b " + LONG);
         byte[] beforeSync = write(node, "INCR a");
-        node.pass(1000);
+        node.advanceTime(1000);
         byte[] afterSync = write(node, "INCR a");
         int hole = isFirstSector ? sound : nextSector(sound);
 

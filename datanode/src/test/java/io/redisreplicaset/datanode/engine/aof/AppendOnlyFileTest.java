@@ -25,7 +25,7 @@ final class AppendOnlyFileTest {
 
     @Test
     void with_always_writes_and_reads_behind_them_wait_for_one_fsync() {
-        AofNode aof = AofNode.alone(directory);
+        AofNode aof = AofNode.standalone(directory);
         ClientUnderTest second = aof.node.client();
         ClientUnderTest reader = aof.node.client();
         int before = aof.volume.syncs;
@@ -33,7 +33,7 @@ final class AppendOnlyFileTest {
         assertThat(aof.client.send("INCR a") + second.send("INCR a") + reader.send("GET a"))
                 .isEmpty();
         assertThat(aof.node.client().send("PING")).isEqualTo("+PONG");
-        aof.settle();
+        aof.runUntilIdle();
 
         assertThat(aof.client.received() + second.received() + reader.received())
                 .isEqualTo(":1:2\"2\"");
@@ -41,13 +41,13 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void with_everysec_nobody_waits_and_the_file_is_fsynced_once_a_second() {
-        AofNode aof = AofNode.alone(directory, "appendfsync everysec");
+    void with_everysec_no_client_waits_and_the_aof_is_fsynced_once_a_second() {
+        AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         int before = aof.volume.syncs;
 
         for (int i = 1; i <= 30; i++) {
             assertThat(aof.client.send("SET a v" + i)).isEqualTo("+OK");
-            aof.pass(100);
+            aof.advanceTime(100);
             assertThat(aof.part("1.incr.aof")).content().endsWith("v" + i + "\r\n");
         }
 
@@ -57,7 +57,7 @@ final class AppendOnlyFileTest {
     @ParameterizedTest
     @CsvSource({"yes, 2", "no, 0"})
     void with_incremental_fsync_a_base_is_fsynced_every_four_megabytes(String isWanted, int moreSyncs) {
-        AofNode aof = AofNode.alone(directory, "rdbcompression no", "aof-rewrite-incremental-fsync " + isWanted);
+        AofNode aof = AofNode.standalone(directory, "rdbcompression no", "aof-rewrite-incremental-fsync " + isWanted);
         int ofAnEmptyBase = syncsOfRewrite(aof);
         aof.ask("DEBUG POPULATE 1000 key 10000");
 
@@ -73,39 +73,39 @@ final class AppendOnlyFileTest {
 
     @Test
     void with_no_appendfsync_on_rewrite_nothing_is_fsynced_while_a_base_is_written() {
-        AofNode aof = AofNode.alone(directory, "no-appendfsync-on-rewrite yes");
-        aof.walker.hangs = true;
+        AofNode aof = AofNode.standalone(directory, "no-appendfsync-on-rewrite yes");
+        aof.snapshotRunner.hangs = true;
         aof.ask("BGREWRITEAOF");
         int before = aof.volume.syncs;
 
         assertThat(aof.client.send("SET a 1")).isEqualTo("+OK");
-        aof.pass(1500);
+        aof.advanceTime(1500);
         assertThat(aof.volume.syncs).isEqualTo(before);
 
-        aof.walker.hangs = false;
-        aof.pass(100);
+        aof.snapshotRunner.hangs = false;
+        aof.advanceTime(100);
         assertThat(aof.client.send("SET a 2")).as("waits for its fsync again").isEmpty();
     }
 
     @Test
     void each_second_with_a_write_gets_one_timestamp() throws IOException {
-        AofNode aof = AofNode.alone(directory, "aof-timestamp-enabled yes");
+        AofNode aof = AofNode.standalone(directory, "aof-timestamp-enabled yes");
         long second = aof.node.clock.unixMillis() / 1000;
 
         aof.ask("INCR a");
         aof.ask("INCR a");
-        aof.pass(3000);
+        aof.advanceTime(3000);
         aof.ask("INCR a");
 
         assertThat(Files.readAllLines(aof.part("1.incr.aof")))
                 .filteredOn(line -> line.startsWith("#TS:"))
                 .containsExactly("#TS:" + second, "#TS:" + (second + 3));
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"3\"");
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"3\"");
     }
 
     @Test
     void memory_stats_counts_the_changes_that_are_not_written_yet() {
-        AofNode aof = AofNode.alone(directory, "appendfsync everysec");
+        AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
 
         aof.client.send("SET a 1");
 
@@ -115,25 +115,25 @@ final class AppendOnlyFileTest {
 
     @Test
     void waitaof_has_the_file_fsynced_whatever_the_policy() {
-        AofNode aof = AofNode.alone(directory, "appendfsync no");
+        AofNode aof = AofNode.standalone(directory, "appendfsync no");
         aof.client.send("SET a 1");
-        aof.pass(5000);
+        aof.advanceTime(5000);
 
         assertThat(aof.client.send("WAITAOF 0 0 0")).isEqualTo("[:0, :0]");
         assertThat(aof.ask("WAITAOF 1 0 0")).isEqualTo("[:1, :0]");
         assertThat(aof.ask("WAITAOF 1 1 50")).isEmpty();
-        aof.pass(50);
+        aof.advanceTime(50);
         assertThat(aof.client.received()).isEqualTo("[:1, :0]");
     }
 
     @Test
     void waitaof_ends_with_an_error_when_the_file_is_turned_off() {
-        AofNode aof = AofNode.alone(directory, "appendfsync no");
+        AofNode aof = AofNode.standalone(directory, "appendfsync no");
         aof.client.send("SET a 1");
         assertThat(aof.client.send("WAITAOF 1 1 0")).isEmpty();
 
         aof.node.client().send("CONFIG SET appendonly no");
-        aof.pass(1);
+        aof.advanceTime(1);
 
         assertThat(aof.client.received())
                 .isEqualTo("-ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
@@ -141,117 +141,117 @@ final class AppendOnlyFileTest {
 
     @Test
     void a_full_disk_refuses_writes_serves_reads_and_is_tried_again() {
-        AofNode aof = AofNode.alone(directory);
+        AofNode aof = AofNode.standalone(directory);
         ClientUnderTest unlucky = aof.node.client();
         aof.volume.refuses = _ -> true;
 
         unlucky.send("INCR a");
-        aof.settle();
+        aof.runUntilIdle();
 
-        assertThat(unlucky.isGone()).isTrue();
+        assertThat(unlucky.isDisconnected()).isTrue();
         assertThat(unlucky.received()).isEmpty();
         assertThat(aof.ask("INCR a")).isEqualTo(REFUSED + "No space left on device");
         assertThat(aof.ask("GET a")).isEqualTo("\"1\"");
         assertThat(aof.info()).contains("aof_last_write_status:err");
         aof.volume.refuses = _ -> false;
-        aof.pass(1000);
+        aof.advanceTime(1000);
         assertThat(aof.ask("INCR a")).isEqualTo(":2");
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"2\"");
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"2\"");
     }
 
     @Test
-    void a_rewrite_whose_base_has_filled_the_disk_gives_the_room_back() {
-        AofNode aof = AofNode.alone(directory, "appendfsync everysec");
+    void a_rewrite_whose_base_has_filled_the_disk_frees_the_space() {
+        AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         Path base = directory.resolve("appendonlydir/temp-appendonly.aof.base-2");
-        aof.walker.hangs = true;
+        aof.snapshotRunner.hangs = true;
         aof.ask("BGREWRITEAOF");
         aof.client.send("INCR a");
         aof.node.clock.advanceMillis(10);
         aof.file.endOfIteration(aof.node.clock.nanos());
-        aof.walker.hangs = false;
-        aof.walker.run();
+        aof.snapshotRunner.hangs = false;
+        aof.snapshotRunner.run();
         assertThat(base).exists();
         aof.volume.refuses = call -> call.equals("write") && Files.exists(base);
 
         for (int i = 0; i < 5; i++) {
-            aof.pass(1000);
+            aof.advanceTime(1000);
         }
 
         assertThat(aof.ask("INCR a")).isEqualTo(":2");
-        aof.pass(1000);
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"2\"");
+        aof.advanceTime(1000);
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"2\"");
     }
 
     @Test
     void a_file_whose_fsync_has_failed_is_written_anew() {
-        AofNode aof = AofNode.alone(directory, "appendfsync everysec");
+        AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         aof.client.send("INCR a");
         aof.volume.refuses = "sync"::equals;
-        aof.pass(1000);
+        aof.advanceTime(1000);
         assertThat(aof.ask("INCR a")).isEqualTo(REFUSED + "Input/output error");
 
         aof.volume.refuses = _ -> false;
-        aof.pass(1000);
+        aof.advanceTime(1000);
 
         assertThat(aof.part("1.incr.aof")).doesNotExist();
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"1\"");
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"1\"");
     }
 
     @Test
     void a_slow_disk_makes_writes_wait_and_a_silent_one_refuses_them() {
-        AofNode aof = AofNode.alone(directory, "appendfsync everysec");
+        AofNode aof = AofNode.standalone(directory, "appendfsync everysec");
         aof.worker.hangs = true;
         aof.client.send("INCR a");
-        aof.pass(10);
-        aof.pass(2100);
+        aof.advanceTime(10);
+        aof.advanceTime(2100);
 
         assertThat(aof.ask("INCR a")).isEmpty();
         assertThat(aof.node.engine.upstreamHoldReason()).contains("append-only file");
         assertThat(aof.node.client().send("GET a")).isEqualTo("\"1\"");
-        aof.pass(8000);
+        aof.advanceTime(8000);
         assertThat(aof.client.received()).isEqualTo(REFUSED + "the disk is not responding");
         aof.worker.hangs = false;
-        aof.settle();
+        aof.runUntilIdle();
         assertThat(aof.ask("INCR a")).isEqualTo(":2");
         assertThat(aof.info()).contains("aof_delayed_fsync:1");
     }
 
     @Test
     void changes_that_wait_for_the_disk_share_the_heap_of_requests_that_wait() {
-        AofNode aof = AofNode.alone(directory);
-        var room = aof.node.core.clientState().clients().queryBufferBudget();
+        AofNode aof = AofNode.standalone(directory);
+        var budget = aof.node.core.clientState().clients().queryBufferBudget();
 
         aof.client.send("SET a " + "x".repeat(10_000));
-        assertThat(room.takenBytes()).isGreaterThan(10_000);
-        aof.settle();
-        assertThat(room.takenBytes()).isZero();
+        assertThat(budget.takenBytes()).isGreaterThan(10_000);
+        aof.runUntilIdle();
+        assertThat(budget.takenBytes()).isZero();
 
         aof.client.send("SET a dropped");
         aof.file.dataIsReplaced();
-        assertThat(room.takenBytes()).isZero();
+        assertThat(budget.takenBytes()).isZero();
     }
 
     @Test
     void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
-        AofNode aof = AofNode.alone(directory);
+        AofNode aof = AofNode.standalone(directory);
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.volume.refuses = _ -> true;
 
         for (int i = 0; i < 50; i++) {
             aof.node.fromUpstream("APPEND", "a", "x".repeat(10_000));
-            aof.turn();
+            aof.runIteration();
             assertThat(aof.node.core.writePath().aofBuffer().bytes()).isLessThanOrEqualTo(128 * 1024);
         }
         aof.volume.refuses = _ -> false;
-        aof.pass(1000);
+        aof.advanceTime(1000);
 
-        assertThat(AofNode.alone(directory).ask("STRLEN a")).isEqualTo(":500000");
+        assertThat(AofNode.standalone(directory).ask("STRLEN a")).isEqualTo(":500000");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"DEBUG SET-ACTIVE-EXPIRE 1", "CONFIG SET maxmemory 1"})
     void keys_expire_and_are_evicted_no_faster_than_the_disk_takes_their_names(String cause) {
-        AofNode aof = AofNode.alone(directory, "maxmemory-policy allkeys-lru");
+        AofNode aof = AofNode.standalone(directory, "maxmemory-policy allkeys-lru");
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.ask("DEBUG SET-ACTIVE-EXPIRE 0");
         for (int i = 0; i < 20; i++) {
@@ -259,18 +259,18 @@ final class AppendOnlyFileTest {
         }
 
         aof.client.send(cause);
-        aof.node.pass(100);
+        aof.node.advanceTime(100);
 
         assertThat(aof.node.core.writePath().aofBuffer().bytes()).isBetween(1L, 200_000L);
         for (int i = 0; i < 10; i++) {
-            aof.pass(100);
+            aof.advanceTime(100);
         }
         assertThat(aof.node.stored(0)).isZero();
     }
 
     @Test
-    void without_a_history_too_a_script_changes_no_more_than_the_next_start_has_the_heap_for() {
-        AofNode aof = AofNode.alone(directory);
+    void even_without_replication_a_script_writes_no_more_than_a_restart_can_replay() {
+        AofNode aof = AofNode.standalone(directory);
         aof.node.core.writePath().propagation().closedWhile(() -> true);
         aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
 
@@ -280,17 +280,17 @@ final class AppendOnlyFileTest {
 
     @Test
     void a_file_that_has_grown_is_rewritten_and_a_failed_rewrite_stops_no_write() {
-        AofNode aof = AofNode.alone(directory, "auto-aof-rewrite-min-size 1kb");
+        AofNode aof = AofNode.standalone(directory, "auto-aof-rewrite-min-size 1kb");
         aof.ask("SET a " + "x".repeat(2000));
         aof.volume.refuses = "makeFolder"::equals;
-        aof.pass(100);
-        aof.pass(100);
+        aof.advanceTime(100);
+        aof.advanceTime(100);
         assertThat(aof.info()).contains("aof_rewrites_consecutive_failures:1", "aof_last_bgrewrite_status:err");
         assertThat(aof.ask("SET b 1")).isEqualTo("+OK");
         assertThat(aof.part("2.incr.aof")).isNotEmptyFile();
 
         aof.volume.refuses = _ -> false;
-        aof.pass(1000);
+        aof.advanceTime(1000);
 
         assertThat(directory.resolve("appendonlydir").toFile().list())
                 .containsExactlyInAnyOrder(
@@ -299,7 +299,7 @@ final class AppendOnlyFileTest {
 
     @Test
     void a_rewrite_that_waits_only_for_the_save_behind_flushall_has_started() {
-        AofNode aof = AofNode.alone(directory);
+        AofNode aof = AofNode.standalone(directory);
         Snapshots snapshots =
                 new Snapshots(aof.node.core.env(), aof.node.core.diagnostics(), aof.node.core.dataset().state(), aof.node.core.writePath().aofBuffer(), aof.file.ports.snapshotScheduler(), aof.file.ports.loads(), aof);
         snapshots.allRemoved();
@@ -313,20 +313,20 @@ final class AppendOnlyFileTest {
 
     @Test
     void a_file_that_is_turned_on_counts_once_it_has_its_base() {
-        AofNode aof = AofNode.alone(directory, "appendonly no");
+        AofNode aof = AofNode.standalone(directory, "appendonly no");
         aof.ask("INCR a");
-        aof.walker.hangs = true;
+        aof.snapshotRunner.hangs = true;
         aof.ask("CONFIG SET appendonly yes");
 
         assertThat(aof.ask("INCR a")).isEqualTo(":2");
         assertThat(aof.part("manifest")).doesNotExist();
         assertThat(aof.file.awaitsFirstBase()).isTrue();
-        aof.walker.hangs = false;
-        aof.settle();
+        aof.snapshotRunner.hangs = false;
+        aof.runUntilIdle();
         aof.ask("CONFIG SET appendonly no");
         aof.ask("INCR a");
 
-        assertThat(AofNode.alone(directory).ask("GET a")).isEqualTo("\"2\"");
+        assertThat(AofNode.standalone(directory).ask("GET a")).isEqualTo("\"2\"");
     }
 
     @Test
@@ -341,7 +341,7 @@ final class AppendOnlyFileTest {
     }
 
     @Test
-    void changes_that_the_increment_has_no_room_for_are_in_a_base_before_the_process_ends() {
+    void changes_that_do_not_fit_in_the_increment_are_saved_in_a_base_before_exit() {
         AofNode aof = AofNode.member(directory, "appendfsync everysec");
         aof.volume.refuses =
                 call -> call.equals("write") && aof.part("1.incr.aof").toFile().length() > 5000;
@@ -364,9 +364,9 @@ final class AppendOnlyFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void every_kind_of_write_comes_back_from_a_master_and_from_its_replica(String preamble) throws IOException {
-        AofNode master = AofNode.alone(directory, "appendfsync no", "aof-use-rdb-preamble " + preamble);
+        AofNode master = AofNode.standalone(directory, "appendfsync no", "aof-use-rdb-preamble " + preamble);
         Path other = Files.createDirectory(directory.resolve("replica"));
-        AofNode replica = AofNode.alone(other);
+        AofNode replica = AofNode.standalone(other);
         RandomWrites writes = new RandomWrites(master.node, new Random(preamble.length()));
 
         for (int i = 0; i < 4000; i++) {
@@ -378,16 +378,16 @@ final class AppendOnlyFileTest {
         }
         master.client.send("SET large " + "x".repeat(300_000));
         master.file.flushForExit(true);
-        master.node.sendHistoryTo(replica.node);
+        master.node.replicateTo(replica.node);
         replica.file.flushForExit(true);
 
-        assertThat(AofNode.alone(directory).node.digest()).isEqualTo(master.node.digest());
-        assertThat(AofNode.alone(other).node.digest()).isEqualTo(master.node.digest());
+        assertThat(AofNode.standalone(directory).node.digest()).isEqualTo(master.node.digest());
+        assertThat(AofNode.standalone(other).node.digest()).isEqualTo(master.node.digest());
     }
 
     @Test
     void info_has_redis_fields_in_redis_order() {
-        assertThat(AofNode.alone(directory, "appendonly no").info())
+        assertThat(AofNode.standalone(directory, "appendonly no").info())
                 .containsExactly(
                         "aof_enabled:0",
                         "aof_rewrite_in_progress:0",

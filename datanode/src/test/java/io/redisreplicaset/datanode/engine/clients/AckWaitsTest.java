@@ -12,33 +12,33 @@ final class AckWaitsTest {
 
     private ClientUnderTest waiting(String request) {
         ClientUnderTest client = node.client();
-        client.sendTogether("INCR a", request);
+        client.sendPipeline("INCR a", request);
         return client;
     }
 
     @Test
-    void a_turn_costs_nothing_for_each_of_those_who_go_on_waiting() {
+    void an_iteration_does_no_work_per_waiting_client() {
         for (int i = 0; i < 200; i++) {
             waiting("WAIT 1 " + (1000 + i));
         }
-        node.surroundings.replicasCounted = 0;
+        node.dependencies.replicasCounted = 0;
 
-        node.turn();
+        node.runIteration();
 
-        assertThat(node.surroundings.replicasCounted).isLessThanOrEqualTo(2);
+        assertThat(node.dependencies.replicasCounted).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void who_waits_for_more_replicas_or_for_a_later_write_holds_nobody_up() {
+    void a_wait_for_more_replicas_or_a_later_write_delays_no_other_client() {
         ClientUnderTest forTwo = waiting("WAIT 2 0");
         ClientUnderTest early = node.client();
         early.send("INCR a");
-        node.surroundings.ackedOffset = node.core.writePath().stream().offset();
+        node.dependencies.ackedOffset = node.core.writePath().stream().offset();
         ClientUnderTest late = waiting("WAIT 1 0");
         early.send("WAIT 1 0");
 
-        node.surroundings.replicasWithEverything = 1;
-        node.turn();
+        node.dependencies.replicasWithEverything = 1;
+        node.runIteration();
 
         assertThat(early.received()).isEqualTo(":1");
         assertThat(forTwo.received() + late.received()).isEmpty();
@@ -51,12 +51,12 @@ final class AckWaitsTest {
         ClientUnderTest hasty = waiting("WAIT 1 100");
         gone.disconnect();
 
-        node.pass(100);
+        node.advanceTime(100);
         assertThat(hasty.received()).isEqualTo(":0");
         assertThat(patient.received()).isEmpty();
 
-        node.surroundings.replicasWithEverything = 1;
-        node.pass(100);
+        node.dependencies.replicasWithEverything = 1;
+        node.advanceTime(100);
         assertThat(patient.received()).isEqualTo(":1");
         assertThat(hasty.received() + gone.received()).isEmpty();
     }

@@ -18,7 +18,7 @@ final class BlockedClientsTest {
     private final ClientUnderTest other = node.client();
 
     @Test
-    void who_came_first_is_served_first() {
+    void clients_are_served_in_the_order_they_blocked() {
         assertThat(first.send("BLPOP q 0")).isEmpty();
         assertThat(second.send("BRPOP q 0")).isEmpty();
         assertThat(third.send("BLPOP q 0")).isEmpty();
@@ -32,7 +32,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void who_gets_nothing_keeps_the_place() {
+    void an_unserved_client_keeps_its_queue_position() {
         first.send("BLPOP q 0");
         second.send("BLPOP q 0");
         third.send("BLPOP q 0");
@@ -77,15 +77,15 @@ final class BlockedClientsTest {
         second.send("BLPOP q 0.1");
         third.send("BLPOP q 0");
 
-        node.pass(99);
+        node.advanceTime(99);
         assertThat(second.received()).isEmpty();
-        node.pass(1);
+        node.advanceTime(1);
         assertThat(second.received()).isEqualTo("nil[]");
-        node.pass(399);
+        node.advanceTime(399);
         assertThat(first.received()).isEmpty();
-        node.pass(1);
+        node.advanceTime(1);
         assertThat(first.received()).isEqualTo("nil[]");
-        node.pass(1_000_000_000);
+        node.advanceTime(1_000_000_000);
         assertThat(third.received()).isEmpty();
 
         other.send("RPUSH q 1");
@@ -105,10 +105,10 @@ final class BlockedClientsTest {
                 "BZPOPMAX q 0.1",
                 "BZMPOP 0.1 1 q MIN"
             })
-    void whatever_waits_in_vain_hears_of_no_array(String command) {
+    void a_timeout_returns_a_null_array(String command) {
         first.send(command);
 
-        node.pass(100);
+        node.advanceTime(100);
 
         assertThat(first.received()).isEqualTo("nil[]");
     }
@@ -117,16 +117,16 @@ final class BlockedClientsTest {
     @Test
     void a_wait_does_not_begin_anew_when_the_key_changes_in_vain() {
         first.send("BLPOP q 0.5");
-        node.pass(400);
+        node.advanceTime(400);
 
         other.send("SADD q member");
-        node.pass(100);
+        node.advanceTime(100);
 
         assertThat(first.received()).isEqualTo("nil[]");
     }
 
     @Test
-    void who_waited_for_a_list_does_not_mind_another_type() {
+    void a_client_blocked_on_a_list_ignores_other_types() {
         first.send("BLPOP q 0");
         second.send("BZPOPMIN q 0");
 
@@ -143,8 +143,8 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void in_a_transaction_nobody_waits() {
-        assertThat(first.sendTogether("MULTI", "BLPOP q 0", "BRPOP q 0", "BZPOPMIN q 0", "EXEC"))
+    void commands_in_a_transaction_do_not_block() {
+        assertThat(first.sendPipeline("MULTI", "BLPOP q 0", "BRPOP q 0", "BZPOPMIN q 0", "EXEC"))
                 .endsWith("[nil[], nil[], nil[]]");
     }
 
@@ -152,12 +152,12 @@ final class BlockedClientsTest {
     void what_a_transaction_leaves_is_served_behind_it() {
         first.send("BLPOP q 0");
 
-        assertThat(other.sendTogether("MULTI", "RPUSH q 1 2", "LPOP q", "LLEN q", "EXEC"))
+        assertThat(other.sendPipeline("MULTI", "RPUSH q 1 2", "LPOP q", "LLEN q", "EXEC"))
                 .endsWith("[:2, \"1\", :1]");
         assertThat(first.received()).isEqualTo("[\"q\", \"2\"]");
 
         first.send("BLPOP q 0");
-        other.sendTogether("MULTI", "RPUSH q 1", "DEL q", "EXEC");
+        other.sendPipeline("MULTI", "RPUSH q 1", "DEL q", "EXEC");
         assertThat(first.received()).isEmpty();
     }
 
@@ -183,7 +183,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void who_has_gone_gets_nothing() {
+    void a_disconnected_client_is_not_served() {
         first.send("BLPOP q 10");
         second.send("BLPOP q 0");
         first.disconnect();
@@ -191,7 +191,7 @@ final class BlockedClientsTest {
         other.send("RPUSH q 1");
 
         assertThat(second.received()).isEqualTo("[\"q\", \"1\"]");
-        node.pass(20_000);
+        node.advanceTime(20_000);
         assertThat(first.received()).isEmpty();
     }
 
@@ -237,7 +237,7 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void several_elements_go_to_who_asks_for_several() {
+    void a_blocked_pop_with_count_gets_several_elements() {
         first.send("BLMPOP 0 2 a b LEFT COUNT 2");
         second.send("BZMPOP 0 1 z MAX COUNT 5");
 
@@ -249,26 +249,26 @@ final class BlockedClientsTest {
     }
 
     @Test
-    void the_history_tells_what_was_taken_and_not_that_somebody_waited() {
+    void blocking_commands_are_propagated_as_non_blocking_ones() {
         first.send("BLPOP a b 0");
         second.send("BLMOVE b c RIGHT LEFT 0");
         third.send("BZPOPMAX z 0");
         other.send("RPUSH b 1 2");
         other.send("ZADD z 1 m");
 
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsSubsequence("RPUSH b 1 2", "LPOP b", "LMOVE b c RIGHT LEFT", "ZADD z 1 m", "ZPOPMAX z")
                 .noneMatch(line -> line.startsWith("B"));
     }
 
     @Test
-    void whoever_was_served_is_read_again_when_nobody_elses_requests_are_under_way() {
+    void an_unblocked_client_resumes_at_the_end_of_the_iteration() {
         first.send("BLPOP q 0");
         int before = first.connection.resumed;
 
         assertThat(other.send("RPUSH q 1")).isEqualTo(":1");
         assertThat(first.connection.resumed).isEqualTo(before);
-        node.turn();
+        node.runIteration();
 
         assertThat(first.connection.resumed).isEqualTo(before + 1);
         assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
@@ -277,14 +277,14 @@ final class BlockedClientsTest {
 
     @Test
     void each_key_that_a_client_waits_for_counts_until_the_wait_is_over() {
-        var room = node.core.clientState().clients().queryBufferBudget();
+        var budget = node.core.clientState().clients().queryBufferBudget();
         ClientUnderTest waiter = node.client();
-        long before = room.takenBytes();
+        long before = budget.takenBytes();
 
         waiter.send("BLPOP" + " k".repeat(1000) + " 0");
-        assertThat(room.takenBytes() - before).isGreaterThan(200_000);
+        assertThat(budget.takenBytes() - before).isGreaterThan(200_000);
         node.client().send("RPUSH k a");
 
-        assertThat(room.takenBytes()).isEqualTo(before);
+        assertThat(budget.takenBytes()).isEqualTo(before);
     }
 }

@@ -23,7 +23,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void one_client_too_many_is_told_so_and_closed() {
+    void a_client_over_the_limit_gets_an_error_and_is_closed() {
         EngineUnderTest small = new EngineUnderTest("maxclients 1");
         ClientUnderTest first = small.client();
 
@@ -38,7 +38,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void the_set_finds_a_place_where_clients_have_taken_all() {
+    void the_internal_user_gets_a_reserved_slot_at_maxclients() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         ClientUnderTest peer = small.client();
@@ -49,7 +49,7 @@ final class ConnectionLimitTest {
         assertThat(peer.send("PING")).isEqualTo("+PONG");
         assertThat(application.send("PING")).isEqualTo("-ERR max number of clients reached");
         assertThat(application.connection.closesAfterFlush).isTrue();
-        small.pass(ConnectionLimit.AUTH_TIMEOUT_MILLIS + 100);
+        small.advanceTime(ConnectionLimit.AUTH_TIMEOUT_MILLIS + 100);
         assertThat(mute.received()).isEqualTo("-ERR max number of clients reached");
         assertThat(mute.connection.closesAfterFlush).isTrue();
         assertThat(peer.connection.closesAfterFlush).isFalse();
@@ -69,7 +69,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void who_comes_first_and_says_nothing_gives_way_to_the_next() {
+    void the_oldest_silent_connection_loses_its_reserved_slot() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         List<ClientUnderTest> mute = clients(small, ConnectionLimit.RESERVED_SLOTS);
@@ -82,7 +82,7 @@ final class ConnectionLimitTest {
     }
 
     @Test
-    void the_places_of_the_set_have_an_end_too() {
+    void reserved_slots_are_limited_too() {
         EngineUnderTest small = new EngineUnderTest(true, "maxclients 1");
         small.client();
         clients(small, ConnectionLimit.RESERVED_SLOTS).forEach(ConnectionLimitTest::assertIsServed);
@@ -100,21 +100,21 @@ final class ConnectionLimitTest {
         early.send("AUTH secret");
         ClientUnderTest mute = guarded.client();
         clients(guarded, 150);
-        assertThat(mute.isGone()).as("closed while places are plenty").isFalse();
+        assertThat(mute.isDisconnected()).as("closed while places are plenty").isFalse();
 
         for (int i = 0; i < 100; i++) {
             ClientUnderTest late = guarded.client();
             clients(guarded, 10);
 
-            assertThat(late.isGone()).isFalse();
+            assertThat(late.isDisconnected()).isFalse();
             assertThat(late.send("AUTH secret")).isEqualTo("+OK");
         }
-        assertThat(mute.isGone()).isTrue();
-        assertThat(early.isGone()).isFalse();
+        assertThat(mute.isDisconnected()).isTrue();
+        assertThat(early.isDisconnected()).isFalse();
     }
 
     @Test
-    void nobody_gives_way_once_no_login_is_needed() {
+    void no_connection_is_evicted_once_no_login_is_needed() {
         EngineUnderTest node = new EngineUnderTest("maxclients 200", "requirepass secret");
         List<ClientUnderTest> early = clients(node, 100);
         early.getFirst().send("AUTH secret");
@@ -122,6 +122,6 @@ final class ConnectionLimitTest {
 
         clients(node, 101);
 
-        assertThat(early).noneMatch(ClientUnderTest::isGone);
+        assertThat(early).noneMatch(ClientUnderTest::isDisconnected);
     }
 }

@@ -1,5 +1,5 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.FakeSurroundings;
+import io.redisreplicaset.datanode.engine.FakeEngineDependencies;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
@@ -32,10 +32,10 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_client_without_the_password_hears_of_nothing_else() {
+    void an_unauthenticated_client_gets_noauth_before_errors_about_node_state() {
         EngineUnderTest guarded = new EngineUnderTest("requirepass secret");
-        guarded.surroundings.failedToSave = true;
-        guarded.surroundings.isReplica = true;
+        guarded.dependencies.failedToSave = true;
+        guarded.dependencies.isReplica = true;
         ClientUnderTest stranger = guarded.client();
 
         assertThat(stranger.send("SET a 1")).isEqualTo("-NOAUTH Authentication required.");
@@ -67,8 +67,8 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_that_can_not_save_takes_no_writes_and_is_not_well() {
-        node.surroundings.failedToSave = true;
+    void a_node_that_cannot_save_rejects_writes_and_ping() {
+        node.dependencies.failedToSave = true;
 
         assertThat(client.send("SET a 1")).isEqualTo(MISCONF);
         assertThat(client.send("PING")).isEqualTo(MISCONF);
@@ -80,18 +80,18 @@ final class AdmissionTest {
     @Test
     void refusals_come_in_the_order_of_redis() {
         wantReplicas();
-        node.surroundings.failedToSave = true;
-        node.surroundings.hidesStaleData = true;
+        node.dependencies.failedToSave = true;
+        node.dependencies.hidesStaleData = true;
         node.core.dataset().state().beginLoading();
 
         assertThat(client.send("SET a 1")).isEqualTo(MISCONF);
-        node.surroundings.failedToSave = false;
+        node.dependencies.failedToSave = false;
         assertThat(client.send("SET a 1")).isEqualTo(NOREPLICAS);
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         assertThat(client.send("SET a 1")).isEqualTo(READONLY);
         client.send("CONFIG SET replica-read-only no");
         assertThat(client.send("SET a 1")).isEqualTo(MASTERDOWN);
-        node.surroundings.hidesStaleData = false;
+        node.dependencies.hidesStaleData = false;
         assertThat(client.send("SET a 1")).isEqualTo(LOADING);
         node.core.dataset().state().endLoading();
         assertThat(client.send("SET a 1")).isEqualTo("+OK");
@@ -100,7 +100,7 @@ final class AdmissionTest {
     @Test
     void a_replica_does_not_ask_for_replicas_of_its_own() {
         wantReplicas();
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
         assertThat(client.send("SET a 1")).isEqualTo("+OK");
@@ -108,16 +108,16 @@ final class AdmissionTest {
 
     @Test
     void a_replica_lets_messages_be_published() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         assertThat(client.send("PUBLISH c m")).isEqualTo(":0");
-        assertThat(client.sendTogether("MULTI", "PUBLISH c m", "EXEC")).isEqualTo("+OK\n+QUEUED\n[:0]");
+        assertThat(client.sendPipeline("MULTI", "PUBLISH c m", "EXEC")).isEqualTo("+OK\n+QUEUED\n[:0]");
     }
 
     @Test
-    void the_user_of_the_set_has_no_business_with_the_data() {
+    void the_internal_user_cannot_access_data() {
         EngineUnderTest member = new EngineUnderTest("requirepass secret");
-        member.surroundings.isMember = true;
+        member.dependencies.isMember = true;
         ClientUnderTest peer = member.client();
 
         assertThat(peer.send("AUTH replicaset secret")).startsWith("-WRONGPASS");
@@ -136,9 +136,9 @@ final class AdmissionTest {
     @Test
     void a_program_of_the_set_logs_in_without_the_password() {
         EngineUnderTest member = new EngineUnderTest("requirepass secret");
-        member.surroundings.isMember = true;
+        member.dependencies.isMember = true;
         ClientUnderTest peer = member.client();
-        LoginCall login = FakeSurroundings.PASSWORD.call(peer.connection.localAddress());
+        LoginCall login = FakeEngineDependencies.PASSWORD.call(peer.connection.localAddress());
 
         String answer = peer.send(String.join(" ", login.hello()));
         List<String> words = login.proof(answer.substring(1)).orElseThrow();
@@ -159,9 +159,9 @@ final class AdmissionTest {
     @Test
     void there_is_one_answer_to_each_challenge() {
         EngineUnderTest member = new EngineUnderTest("requirepass secret");
-        member.surroundings.isMember = true;
+        member.dependencies.isMember = true;
         ClientUnderTest peer = member.client();
-        LoginCall login = FakeSurroundings.PASSWORD.call(peer.connection.localAddress());
+        LoginCall login = FakeEngineDependencies.PASSWORD.call(peer.connection.localAddress());
         String answer = peer.send(String.join(" ", login.hello()));
 
         assertThat(peer.send("AUTH replicaset PROOF-1 " + "0".repeat(64))).startsWith("-WRONGPASS");
@@ -172,7 +172,7 @@ final class AdmissionTest {
 
     @Test
     void a_login_has_the_form_that_the_protocol_gives_it() {
-        node.surroundings.isMember = true;
+        node.dependencies.isMember = true;
 
         assertThat(client.send("AUTH replicaset HELLO-1 short"))
                 .isEqualTo("-ERR AUTH replicaset HELLO-1: the nonce must be 32 hex digits");
@@ -192,9 +192,9 @@ final class AdmissionTest {
         String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of a replica" + " set. Clients cannot publish to it";
 
         assertThat(client.send("PUBLISH __replicaset__:epoch forged")).isEqualTo(refusal);
-        assertThat(client.sendTogether("MULTI", "PUBLISH __replicaset__:epoch forged", "EXEC"))
+        assertThat(client.sendPipeline("MULTI", "PUBLISH __replicaset__:epoch forged", "EXEC"))
                 .isEqualTo("+OK\n+QUEUED\n[" + refusal + "]");
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
         assertThat(client.send("SUBSCRIBE __replicaset__:epoch"))
                 .isEqualTo("[\"subscribe\", \"__replicaset__:epoch\", :1]");
         node.fromUpstream("PUBLISH", "__replicaset__:epoch", "true");
@@ -202,9 +202,9 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_replica_that_hides_stale_data_still_speaks_of_itself() {
-        node.surroundings.isReplica = true;
-        node.surroundings.hidesStaleData = true;
+    void a_replica_that_hides_stale_data_still_answers_status_commands() {
+        node.dependencies.isReplica = true;
+        node.dependencies.hidesStaleData = true;
 
         assertThat(client.send("GET a")).isEqualTo(MASTERDOWN);
         assertThat(client.send("PING")).isEqualTo(MASTERDOWN);
@@ -214,21 +214,21 @@ final class AdmissionTest {
     }
 
     @Test
-    void a_node_that_loads_still_speaks_of_itself() {
+    void a_loading_node_still_answers_status_commands() {
         node.core.dataset().state().beginLoading();
 
         assertThat(client.send("GET a")).isEqualTo(LOADING);
         assertThat(client.send("PING")).isEqualTo(LOADING);
         assertThat(client.send("ECHO a")).isEqualTo("\"a\"");
         assertThat(client.send("LASTSAVE")).isEqualTo(":1700000000");
-        assertThat(client.sendTogether("MULTI", "ECHO a", "EXEC")).isEqualTo("+OK\n+QUEUED\n[\"a\"]");
+        assertThat(client.sendPipeline("MULTI", "ECHO a", "EXEC")).isEqualTo("+OK\n+QUEUED\n[\"a\"]");
     }
 
     @Test
     void a_transaction_is_what_its_commands_are() {
-        client.sendTogether("MULTI", "GET a");
-        node.surroundings.isReplica = true;
-        node.surroundings.hidesStaleData = true;
+        client.sendPipeline("MULTI", "GET a");
+        node.dependencies.isReplica = true;
+        node.dependencies.hidesStaleData = true;
 
         assertThat(client.send("EXEC"))
                 .isEqualTo("-EXECABORT Transaction discarded because of: " + MASTERDOWN.substring(1));
@@ -237,8 +237,8 @@ final class AdmissionTest {
 
     @Test
     void a_transaction_with_a_write_is_refused_by_one_that_became_a_replica() {
-        client.sendTogether("MULTI", "SET a 1", "GET a");
-        node.surroundings.isReplica = true;
+        client.sendPipeline("MULTI", "SET a 1", "GET a");
+        node.dependencies.isReplica = true;
 
         assertThat(client.send("EXEC"))
                 .isEqualTo("-EXECABORT Transaction discarded because of: " + READONLY.substring(1));
@@ -247,15 +247,15 @@ final class AdmissionTest {
 
     @Test
     void a_transaction_that_only_reads_is_not() {
-        client.sendTogether("MULTI", "GET a");
-        node.surroundings.isReplica = true;
+        client.sendPipeline("MULTI", "GET a");
+        node.dependencies.isReplica = true;
 
         assertThat(client.send("EXEC")).isEqualTo("[nil]");
     }
 
     @Test
-    void a_transaction_begun_before_a_load_waits_for_nobody() {
-        client.sendTogether("MULTI", "GET a");
+    void a_transaction_begun_before_a_load_is_aborted() {
+        client.sendPipeline("MULTI", "GET a");
         node.core.dataset().state().beginLoading();
 
         assertThat(client.send("EXEC"))
@@ -276,9 +276,9 @@ final class AdmissionTest {
 
     @Test
     void an_upstream_is_not_asked_any_of_this() {
-        node.surroundings.isReplica = true;
-        node.surroundings.failedToSave = true;
-        node.surroundings.hidesStaleData = true;
+        node.dependencies.isReplica = true;
+        node.dependencies.failedToSave = true;
+        node.dependencies.hidesStaleData = true;
 
         node.fromUpstream("SET", "a", "1");
 
@@ -286,8 +286,8 @@ final class AdmissionTest {
     }
 
     @Test
-    void an_upstream_sends_history_and_nothing_that_steers_the_node() {
-        node.surroundings.isReplica = true;
+    void an_upstream_cannot_send_admin_commands() {
+        node.dependencies.isReplica = true;
         for (String command : new String[] {
             "REPLICAOF NO ONE", "CONFIG SET hz 20", "SHUTDOWN", "DEBUG SEGFAULT", "CLIENT KILL TYPE normal",
             "SUBSCRIBE c", "WAIT 1 0", "MONITOR", "SAVE", "INFO"
@@ -295,31 +295,31 @@ final class AdmissionTest {
             node.fromUpstream(command.split(" "));
         }
 
-        assertThat(node.surroundings.asked).isEmpty();
+        assertThat(node.dependencies.recordedCalls).isEmpty();
         assertThat(node.core.diagnostics().stats().errorReplies()).isEqualTo(10);
         assertThat(client.send("CONFIG GET hz")).isEqualTo("[\"hz\", \"10\"]");
     }
 
     @Test
     void a_set_may_keep_writes_waiting() {
-        node.surroundings.verdict = new WriteVerdict.Park();
+        node.dependencies.verdict = new WriteVerdict.Park();
 
         assertThat(client.send("SET a 1")).isEmpty();
         assertThat(node.client().send("GET a")).isEqualTo("nil");
         assertThat(node.client().send("PING")).isEqualTo("+PONG");
 
-        node.surroundings.verdict = new WriteVerdict.Execute();
-        node.turn();
+        node.dependencies.verdict = new WriteVerdict.Execute();
+        node.runIteration();
         assertThat(client.received()).isEqualTo("+OK");
         assertThat(client.connection.resumed).isEqualTo(1);
     }
 
     @Test
     void a_set_may_refuse_writes() {
-        node.surroundings.verdict = new WriteVerdict.Refuse("NOQUORUM writes are closed");
+        node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM writes are closed");
 
         assertThat(client.send("SET a 1")).isEqualTo("-NOQUORUM writes are closed");
-        assertThat(client.sendTogether("MULTI", "SET a 1", "EXEC"))
+        assertThat(client.sendPipeline("MULTI", "SET a 1", "EXEC"))
                 .isEqualTo("+OK\n-NOQUORUM writes are closed\n"
                         + "-EXECABORT Transaction discarded because of previous errors.");
         assertThat(client.send("GET a")).isEqualTo("nil");
@@ -328,24 +328,24 @@ final class AdmissionTest {
 
     @Test
     void a_set_that_is_a_replica_here_does_not_hold_messages() {
-        node.surroundings.isReplica = true;
-        node.surroundings.verdict = new WriteVerdict.Refuse("READONLY no");
+        node.dependencies.isReplica = true;
+        node.dependencies.verdict = new WriteVerdict.Refuse("READONLY no");
 
         assertThat(client.send("PUBLISH c m")).isEqualTo(":0");
     }
 
     @Test
     void a_set_that_knows_of_no_history_keeps_reads_waiting_too() {
-        node.surroundings.readsAreParked = true;
+        node.dependencies.readsAreParked = true;
 
         assertThat(client.send("GET a")).isEmpty();
         assertThat(node.client().send("PING")).isEqualTo("+PONG");
         ClientUnderTest third = node.client();
-        assertThat(third.sendTogether("MULTI", "GET a")).isEqualTo("+OK");
+        assertThat(third.sendPipeline("MULTI", "GET a")).isEqualTo("+OK");
         assertThat(third.client().isBlocked()).isTrue();
 
-        node.surroundings.readsAreParked = false;
-        node.turn();
+        node.dependencies.readsAreParked = false;
+        node.runIteration();
         assertThat(client.received()).isEqualTo("nil");
         assertThat(third.received()).isEqualTo("+QUEUED");
     }
@@ -372,26 +372,26 @@ final class AdmissionTest {
         loadBriefly();
 
         assertThat(client.send("GET key")).isEmpty();
-        assertThat(sentinel.sendTogether("MULTI", "SLAVEOF NO ONE")).isEqualTo("+OK");
+        assertThat(sentinel.sendPipeline("MULTI", "SLAVEOF NO ONE")).isEqualTo("+OK");
         assertThat(node.client().send("ECHO there")).contains("there");
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).isEmpty();
 
         node.core.dataset().state().endLoading();
         node.core.dataset().loadProgress().finish();
         node.core.dataset().loadProgress().brief(false);
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).isEqualTo("nil");
         assertThat(sentinel.received()).isEqualTo("+QUEUED");
     }
 
     @Test
-    void a_client_that_waits_hears_of_a_load_that_is_not_brief_after_all() {
+    void a_waiting_client_gets_loading_when_the_load_takes_long() {
         loadBriefly();
         assertThat(client.send("GET key")).isEmpty();
 
         node.core.dataset().loadProgress().brief(false);
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(LOADING);
     }

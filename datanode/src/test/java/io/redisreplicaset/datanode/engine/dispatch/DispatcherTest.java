@@ -29,22 +29,22 @@ final class DispatcherTest {
 
     @Test
     void requests_that_come_together_are_answered_in_order() {
-        assertThat(client.sendTogether("SET a 1", "NOSUCH", "INCR a", "GET a"))
+        assertThat(client.sendPipeline("SET a 1", "NOSUCH", "INCR a", "GET a"))
                 .isEqualTo("+OK\n-ERR unknown command 'NOSUCH', with args beginning with: \n:2\n\"2\"");
     }
 
     @Test
     void requests_that_come_together_share_one_reading_of_the_wall_clock() {
-        node.clock.nanosALook(1_000_000_000);
+        node.clock.nanosPerRead(1_000_000_000);
 
-        client.sendTogether("SET a 1 PX 10", "SET b 1 PX 10");
+        client.sendPipeline("SET a 1 PX 10", "SET b 1 PX 10");
 
         assertThat(client.send("PEXPIRETIME a")).isEqualTo(client.send("PEXPIRETIME b"));
     }
 
     @Test
     void nothing_behind_quit_is_run() {
-        assertThat(client.sendTogether("SET a 1", "QUIT", "SET a 2")).isEqualTo("+OK\n+OK");
+        assertThat(client.sendPipeline("SET a 1", "QUIT", "SET a 2")).isEqualTo("+OK\n+OK");
         assertThat(node.client().send("GET a")).isEqualTo("\"1\"");
         assertThat(client.connection.closesAfterFlush).isTrue();
     }
@@ -68,7 +68,7 @@ final class DispatcherTest {
 
     @Test
     void the_time_of_a_call_is_counted() {
-        node.clock.nanosALook(250_000);
+        node.clock.nanosPerRead(250_000);
         client.send("PING");
 
         assertThat(spec("ping").stats().micros()).isEqualTo(250);
@@ -78,7 +78,7 @@ final class DispatcherTest {
     void changes_are_counted_for_save_points_once() {
         client.send("MSET a 1 b 2");
         assertThat(node.core.diagnostics().stats().dirty).isEqualTo(2);
-        client.sendTogether("MULTI", "SET a 1", "DEL a b", "EXEC");
+        client.sendPipeline("MULTI", "SET a 1", "DEL a b", "EXEC");
         assertThat(node.core.diagnostics().stats().dirty).isEqualTo(5);
         client.send("FLUSHALL");
         client.send("PUBLISH c m");
@@ -87,13 +87,13 @@ final class DispatcherTest {
 
     @Test
     void a_command_that_says_nothing_keeps_its_place_among_the_replies_of_a_transaction() {
-        assertThat(client.sendTogether("MULTI", "SET a 1", "REPLCONF ACK 1", "GET a", "EXEC"))
+        assertThat(client.sendPipeline("MULTI", "SET a 1", "REPLCONF ACK 1", "GET a", "EXEC"))
                 .isEqualTo("+OK\n+QUEUED\n+QUEUED\n+QUEUED\n[+OK, nil, \"1\"]");
     }
 
     @Test
     void a_client_that_wants_no_replies_can_say_so_in_a_transaction() {
-        assertThat(client.sendTogether("MULTI", "SET a 1", "CLIENT REPLY OFF", "SET b 1", "EXEC", "GET a"))
+        assertThat(client.sendPipeline("MULTI", "SET a 1", "CLIENT REPLY OFF", "SET b 1", "EXEC", "GET a"))
                 .isEqualTo("+OK\n+QUEUED\n+QUEUED\n+QUEUED");
         assertThat(client.send("CLIENT REPLY ON")).isEqualTo("+OK");
         assertThat(client.send("MGET a b")).isEqualTo("[\"1\", \"1\"]");
@@ -105,7 +105,7 @@ final class DispatcherTest {
         client.send("SET a 1");
         client.send("WAIT 1 100");
 
-        node.pass(101);
+        node.advanceTime(101);
 
         assertThat(client.received()).isEmpty();
         assertThat(client.client().isBlocked()).isFalse();
@@ -117,7 +117,7 @@ final class DispatcherTest {
         client.send("CLIENT REPLY SKIP");
         client.send("WAIT 1 100");
 
-        node.pass(101);
+        node.advanceTime(101);
 
         assertThat(client.received()).isEmpty();
         assertThat(client.send("PING")).isEqualTo("+PONG");
@@ -136,7 +136,7 @@ final class DispatcherTest {
     @Test
     void a_watched_key_that_expires_breaks_the_transaction() {
         client.send("SET a 1 PX 100");
-        client.sendTogether("WATCH a", "MULTI", "SET b 1");
+        client.sendPipeline("WATCH a", "MULTI", "SET b 1");
         node.clock.advanceMillis(101);
 
         assertThat(client.send("EXEC")).isEqualTo("nil[]");
@@ -150,7 +150,7 @@ final class DispatcherTest {
         client.send("WATCH a");
         node.client().send("GET a");
 
-        assertThat(client.sendTogether("MULTI", "PING", "EXEC")).isEqualTo("+OK\n+QUEUED\n[+PONG]");
+        assertThat(client.sendPipeline("MULTI", "PING", "EXEC")).isEqualTo("+OK\n+QUEUED\n[+PONG]");
     }
 
     @Test
@@ -161,13 +161,13 @@ final class DispatcherTest {
         client.send("WATCH a");
         node.client().send("SET a 2");
 
-        assertThat(client.sendTogether("MULTI", "PING", "EXEC")).isEqualTo("+OK\n+QUEUED\nnil[]");
+        assertThat(client.sendPipeline("MULTI", "PING", "EXEC")).isEqualTo("+OK\n+QUEUED\nnil[]");
     }
 
     @Test
-    void a_watched_key_breaks_the_transaction_when_the_data_is_somebody_elses() {
-        client.sendTogether("SET a 1", "WATCH a", "MULTI");
-        node.surroundings.isReplica = true;
+    void a_replicated_write_to_a_watched_key_aborts_the_transaction() {
+        client.sendPipeline("SET a 1", "WATCH a", "MULTI");
+        node.dependencies.isReplica = true;
 
         node.fromUpstream("SET", "a", "2");
 
@@ -175,7 +175,7 @@ final class DispatcherTest {
     }
 
     @Test
-    void replicas_are_not_told_to_do_all_of_what_was_done_by_half() {
+    void a_partly_executed_command_is_not_propagated() {
         node.commands()
                 .add(define(CommandGroup.GENERIC, "half", 1, "1.0.0", "")
                         .flags(CommandFlag.WRITE)
@@ -184,33 +184,33 @@ final class DispatcherTest {
                             throw ErrorReply.outOfMemory();
                         }));
 
-        assertThat(client.sendTogether("MULTI", "SET a 1", "HALF", "SET b 1", "EXEC"))
+        assertThat(client.sendPipeline("MULTI", "SET a 1", "HALF", "SET b 1", "EXEC"))
                 .endsWith("[+OK, -" + ErrorReply.outOfMemory().text() + ", +OK]");
 
-        assertThat(node.history()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 1", "EXEC");
-        assertThat(node.surroundings.asked).containsExactly("disown history");
+        assertThat(node.takePropagated()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 1", "EXEC");
+        assertThat(node.dependencies.recordedCalls).containsExactly("disown history");
         assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == 'half' has failed"));
     }
 
     @Test
     void wait_is_answered_at_once_where_replicas_have_everything() {
-        node.surroundings.replicasWithEverything = 2;
+        node.dependencies.replicasWithEverything = 2;
         client.send("SET a 1");
 
         assertThat(client.send("WAIT 2 0")).isEqualTo(":2");
-        assertThat(node.surroundings.asked).isEmpty();
+        assertThat(node.dependencies.recordedCalls).isEmpty();
     }
 
     @Test
     void wait_asks_for_acks_and_is_answered_when_they_come() {
         client.send("SET a 1");
-        assertThat(client.sendTogether("WAIT 1 0", "GET a")).isEmpty();
-        assertThat(node.surroundings.asked).containsExactly("acks");
-        node.pass(1_000_000);
+        assertThat(client.sendPipeline("WAIT 1 0", "GET a")).isEmpty();
+        assertThat(node.dependencies.recordedCalls).containsExactly("acks");
+        node.advanceTime(1_000_000);
         assertThat(client.received()).isEmpty();
 
-        node.surroundings.replicasWithEverything = 1;
-        node.turn();
+        node.dependencies.replicasWithEverything = 1;
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(":1");
         assertThat(client.connection.resumed).isEqualTo(1);
@@ -221,15 +221,15 @@ final class DispatcherTest {
         client.send("SET a 1");
         client.send("WAIT 1 100");
 
-        node.pass(99);
+        node.advanceTime(99);
         assertThat(client.received()).isEmpty();
-        node.pass(1);
+        node.advanceTime(1);
 
         assertThat(client.received()).isEqualTo(":0");
     }
 
     @Test
-    void wait_of_one_who_changed_nothing_waits_for_nobody() {
+    void wait_without_a_prior_write_returns_at_once() {
         node.client().send("SET a 1");
 
         assertThat(client.send("WAIT 0 0")).isEqualTo(":0");
@@ -237,7 +237,7 @@ final class DispatcherTest {
 
     @Test
     void wait_is_no_use_on_a_replica() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         assertThat(client.send("WAIT 1 0")).startsWith("-ERR WAIT cannot be used with replica instances.");
     }
@@ -245,29 +245,29 @@ final class DispatcherTest {
     @Test
     void replicaof_follows_and_says_whether_it_did_already() {
         assertThat(client.send("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK");
-        node.surroundings.knowsUpstream = true;
+        node.dependencies.knowsUpstream = true;
         assertThat(client.send("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK Already connected to specified master");
         assertThat(client.send("REPLICAOF NO ONE")).isEqualTo("+OK");
-        assertThat(node.surroundings.asked).containsExactly("follow 10.0.0.2 6379", "follow 10.0.0.2 6379", "promote");
+        assertThat(node.dependencies.recordedCalls).containsExactly("follow 10.0.0.2 6379", "follow 10.0.0.2 6379", "promote");
     }
 
     @Test
     void replicaof_is_not_for_a_node_of_a_set() {
-        node.surroundings.isMember = true;
+        node.dependencies.isMember = true;
 
         assertThat(client.send("REPLICAOF NO ONE")).startsWith("-ERR This node belongs to a set");
-        assertThat(node.surroundings.asked).isEmpty();
+        assertThat(node.dependencies.recordedCalls).isEmpty();
     }
 
     @Test
     void commands_that_save_and_stop_say_how() {
         assertThat(client.send("SAVE")).isEqualTo("+OK");
         assertThat(client.send("BGSAVE SCHEDULE")).isEqualTo("+Background saving started");
-        assertThat(client.sendTogether("MULTI", "BGSAVE", "EXEC"))
+        assertThat(client.sendPipeline("MULTI", "BGSAVE", "EXEC"))
                 .isEqualTo("+OK\n+QUEUED\n[+Background saving started]");
         client.send("DEBUG RELOAD NOSAVE MERGE");
         client.send("SHUTDOWN NOSAVE NOW FORCE");
-        assertThat(node.surroundings.asked)
+        assertThat(node.dependencies.recordedCalls)
                 .containsExactly(
                         "save",
                         "bgsave schedule",
@@ -277,13 +277,13 @@ final class DispatcherTest {
     }
 
     @Test
-    void shutdown_that_is_taken_back_is_told_to_whoever_asked() {
+    void an_aborted_shutdown_returns_an_error_to_its_caller() {
         client.send("SHUTDOWN");
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).isEmpty();
 
         assertThat(node.client().send("SHUTDOWN ABORT")).isEqualTo("+OK");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo("-ERR Errors trying to SHUTDOWN. Check logs.");
     }

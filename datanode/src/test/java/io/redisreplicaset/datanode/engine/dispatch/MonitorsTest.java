@@ -40,8 +40,8 @@ final class MonitorsTest {
     }
 
     @Test
-    void nobody_becomes_a_monitor_in_the_middle_of_a_transaction() {
-        client.sendTogether("MULTI", "MONITOR");
+    void monitor_is_rejected_in_a_transaction() {
+        client.sendPipeline("MULTI", "MONITOR");
 
         assertThat(client.send("EXEC")).contains("-ERR MONITOR isn't allowed for DENY BLOCKING client");
         assertThat(client.send("SET key value")).isEqualTo("+OK");
@@ -77,7 +77,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void what_steers_the_server_is_not_shown() {
+    void admin_commands_are_not_shown() {
         assertThat(shown("CONFIG SET requirepass other")).isEmpty();
         assertThat(shown("CLIENT LIST")).isEmpty();
         assertThat(shown("CLIENT SETNAME me")).isNotEmpty();
@@ -122,7 +122,7 @@ final class MonitorsTest {
     }
 
     @Test
-    void nobody_is_shown_anything_when_the_last_monitor_is_gone() {
+    void nothing_is_sent_after_the_last_monitor_disconnects() {
         monitor.disconnect();
 
         assertThat(shown("PING")).isEmpty();

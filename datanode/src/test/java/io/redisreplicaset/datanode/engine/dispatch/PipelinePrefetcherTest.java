@@ -19,12 +19,12 @@ final class PipelinePrefetcherTest {
     private final ClientUnderTest client = node.client();
     private final RespWriter requests = new RespWriter();
 
-    private int look(int from) {
+    private int prefetchFrom(int from) {
         return node.engine.prefetch(client.client(), requests.buffer(), from, requests.length());
     }
 
     @Test
-    void looks_at_some_requests_at_a_time_up_to_the_first_that_is_not_whole() {
+    void prefetches_in_batches_up_to_the_first_incomplete_request() {
         client.send("DEBUG POPULATE 20000");
         for (int i = 0; i < 50; i++) {
             requests.request(Ascii.bytes("GET"), Ascii.bytes("key:" + (10_000 + i * 400)));
@@ -32,9 +32,9 @@ final class PipelinePrefetcherTest {
         int whole = requests.length();
         requests.raw(Ascii.bytes("*2\r\n$3\r\nGE"));
 
-        int first = look(0);
+        int first = prefetchFrom(0);
         assertThat(first).isEqualTo(whole / 50 * 32);
-        assertThat(look(first)).isEqualTo(requests.length());
+        assertThat(prefetchFrom(first)).isEqualTo(requests.length());
     }
 
     /// Returns the allocations prefetched last for LLEN on three lists, in a database with `keys` other keys.
@@ -46,8 +46,8 @@ final class PipelinePrefetcherTest {
             client.send("RPUSH list" + i + " element");
             requests.request(Ascii.bytes("LLEN"), Ascii.bytes("list" + i));
         }
-        assertThat(look(0)).isEqualTo(requests.length());
-        return memory.lastTouched();
+        assertThat(prefetchFrom(0)).isEqualTo(requests.length());
+        return memory.lastPrefetched();
     }
 
     @Test
@@ -56,7 +56,7 @@ final class PipelinePrefetcherTest {
     }
 
     @Test
-    void looks_at_nothing_where_the_data_is_in_the_cache_anyway() {
+    void prefetches_nothing_when_the_data_fits_in_the_cpu_cache() {
         assertThat(fetchedAmong(100)).isEmpty();
     }
 
@@ -67,9 +67,9 @@ final class PipelinePrefetcherTest {
         List.of("a", "b", "c", "d").forEach(key -> client.send("RPUSH " + key + " element"));
         request(command);
 
-        look(0);
+        prefetchFrom(0);
 
-        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastPrefetched())
                 .hasSize(3)
                 .doesNotHaveDuplicates();
     }
@@ -90,9 +90,9 @@ final class PipelinePrefetcherTest {
             request(asking.formatted("element" + i));
         }
 
-        look(0);
+        prefetchFrom(0);
 
-        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastPrefetched())
                 .hasSize(3)
                 .doesNotHaveDuplicates()
                 .doesNotContain(0);

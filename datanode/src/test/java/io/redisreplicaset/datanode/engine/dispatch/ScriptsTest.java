@@ -27,13 +27,13 @@ final class ScriptsTest {
 
     private String eval(String script) {
         String atOnce = client.send("EVAL", script, "0");
-        node.turn();
+        node.runIteration();
         return atOnce + client.received();
     }
 
     /// Makes a second client send these commands once, during a long-running script.
     private void meanwhile(String... lines) {
-        node.clock.nanosALook(1_000_000);
+        node.clock.nanosPerRead(1_000_000);
         boolean[] isOver = {false};
         node.engine.onScriptYield(() -> {
             if (!isOver[0]) {
@@ -46,7 +46,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_that_takes_long_lets_others_hear_of_it_and_end_it() {
+    void other_clients_get_busy_during_a_long_script_and_can_kill_it() {
         meanwhile("GET a", "PING", "SCRIPT KILL", "SCRIPT EXISTS x");
 
         String answer = eval("while true do pcall(function() while true do end end) end");
@@ -58,9 +58,9 @@ final class ScriptsTest {
     }
 
     @Test
-    void a_script_that_has_written_goes_on_to_its_end_and_nobody_sees_half_of_it() {
+    void a_script_that_has_written_finishes_atomically() {
         meanwhile("SCRIPT KILL", "MULTI", "EXEC");
-        node.history();
+        node.takePropagated();
 
         String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end redis.call('SET','b',2) return 'over'");
 
@@ -68,7 +68,7 @@ final class ScriptsTest {
         assertThat(meanwhile.subList(1, 3))
                 .containsExactly("+OK", "-EXECABORT Transaction discarded because of: " + BUSY.substring(1));
         assertThat(answer).isEqualTo("\"over\"");
-        assertThat(node.history()).endsWith("MULTI", "SET a 1", "SET b 2", "EXEC");
+        assertThat(node.takePropagated()).endsWith("MULTI", "SET a 1", "SET b 2", "EXEC");
     }
 
     @Test
@@ -78,7 +78,7 @@ final class ScriptsTest {
         String answer = eval("while true do end");
 
         assertThat(meanwhile.getFirst()).isEqualTo(BUSY);
-        assertThat(node.surroundings.asked).contains("shutdown NEVER");
+        assertThat(node.dependencies.recordedCalls).contains("shutdown NEVER");
         assertThat(answer).startsWith("-ERR Script killed");
     }
 
@@ -88,26 +88,26 @@ final class ScriptsTest {
 
         eval("redis.call('SET','a',1) for i=1,1000000 do end");
 
-        assertThat(node.surroundings.asked).contains("abandon");
+        assertThat(node.dependencies.recordedCalls).contains("abandon");
     }
 
     private void deposedMeanwhile() {
-        node.clock.nanosALook(1_000_000);
-        node.engine.onScriptYield(() -> node.surroundings.isReplica = true);
-        node.history();
+        node.clock.nanosPerRead(1_000_000);
+        node.engine.onScriptYield(() -> node.dependencies.isReplica = true);
+        node.takePropagated();
     }
 
     @Test
-    void what_a_script_has_changed_on_a_node_that_is_deposed_meanwhile_ends_its_history_unacknowledged() {
+    void the_writes_of_a_script_on_a_deposed_master_end_its_stream_unacknowledged() {
         deposedMeanwhile();
 
         String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end return redis.call('SET','b',2)");
 
         assertThat(answer).isEmpty();
         assertThat(client.connection.isClosed).isTrue();
-        assertThat(node.history()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 2", "EXEC");
+        assertThat(node.takePropagated()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 2", "EXEC");
         node.client().send("PUBLISH channel later");
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
@@ -124,7 +124,7 @@ final class ScriptsTest {
         client.send("SADD over 1");
         client.send("PEXPIRE over 1");
         node.clock.advanceMillis(2);
-        node.clock.nanosALook(1_000_000);
+        node.clock.nanosPerRead(1_000_000);
         node.engine.control().activeExpiry(false);
         node.engine.onScriptYield(() -> node.engine.holdWrites(WritePauseReason.SHUTDOWN, true));
 
@@ -141,11 +141,11 @@ final class ScriptsTest {
         client.send("EVAL", "for i=1,1000000 do end", "0");
         client.send("SET a 1");
         String answer = client.send("EXEC");
-        node.turn();
+        node.runIteration();
 
         assertThat(answer + client.received()).startsWith("-READONLY");
         assertThat(node.stored(0)).isZero();
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
@@ -155,7 +155,7 @@ final class ScriptsTest {
         assertThat(eval("for i=1,1000000 do end redis.call('SET','a',1) return 'over'"))
                 .startsWith("-READONLY This node is not the master of its set");
         assertThat(node.stored(0)).isZero();
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
@@ -164,11 +164,11 @@ final class ScriptsTest {
 
         assertThat(eval("redis.call('GET','a') for i=1,1000000 do end return 'over'"))
                 .isEqualTo("\"over\"");
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
-    void without_a_threshold_nobody_is_served_meanwhile() {
+    void without_a_threshold_no_client_is_served_during_a_script() {
         client.send("CONFIG SET busy-reply-threshold 0");
         meanwhile("PING");
 
@@ -178,8 +178,8 @@ final class ScriptsTest {
 
     @Test
     void scripts_of_one_burst_keep_their_order_among_other_commands() {
-        client.sendTogether("SET a 1", "EVAL return(redis.call('INCR','a')) 0", "INCR a", "EVAL return(2) 0", "GET a");
-        node.turn();
+        client.sendPipeline("SET a 1", "EVAL return(redis.call('INCR','a')) 0", "INCR a", "EVAL return(2) 0", "GET a");
+        node.runIteration();
 
         // A real connection would resubmit the rest of the pipeline. The fake one does not.
         assertThat(client.received()).isEqualTo(":2");
@@ -187,7 +187,7 @@ final class ScriptsTest {
 
     @Test
     void a_read_only_replica_runs_scripts_that_only_read() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         assertThat(eval("return redis.call('GET','a')")).isEqualTo("nil");
         assertThat(eval("return redis.call('SET','a','b')"))
@@ -200,15 +200,15 @@ final class ScriptsTest {
     void a_transaction_with_a_script_that_may_write_is_none_for_a_replica() {
         client.send("MULTI");
         client.send("EVAL", "#!lua\nreturn 1", "0");
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         assertThat(client.send("EXEC")).startsWith("-EXECABORT Transaction discarded because of: READONLY You can't");
     }
 
     @Test
     void old_data_is_shown_only_to_scripts_that_allow_for_it() {
-        node.surroundings.isReplica = true;
-        node.surroundings.hidesStaleData = true;
+        node.dependencies.isReplica = true;
+        node.dependencies.hidesStaleData = true;
 
         assertThat(eval("return 1")).startsWith("-MASTERDOWN");
         assertThat(eval("#!lua flags=no-writes,allow-stale\nreturn 1")).isEqualTo(":1");
@@ -235,29 +235,29 @@ final class ScriptsTest {
 
     @Test
     void the_set_holds_scripts_back_as_it_does_writes_and_reads() {
-        node.surroundings.verdict = new WriteVerdict.Refuse("NOQUORUM nobody there");
+        node.dependencies.verdict = new WriteVerdict.Refuse("NOQUORUM nobody there");
         assertThat(eval("return 1")).isEqualTo("-NOQUORUM nobody there");
 
-        node.surroundings.verdict = new WriteVerdict.Park();
+        node.dependencies.verdict = new WriteVerdict.Park();
         assertThat(eval("return 1")).isEmpty();
 
-        node.surroundings.verdict = new WriteVerdict.Execute();
-        node.turn();
+        node.dependencies.verdict = new WriteVerdict.Execute();
+        node.runIteration();
         assertThat(client.received()).isEqualTo(":1");
 
-        node.surroundings.isReplica = true;
-        node.surroundings.readsAreParked = true;
+        node.dependencies.isReplica = true;
+        node.dependencies.readsAreParked = true;
         assertThat(eval("return redis.call('GET','a')")).isEmpty();
     }
 
     @Test
     void a_script_writes_nothing_where_the_set_takes_no_writes() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-read-only no");
 
-        node.surroundings.verdict = new WriteVerdict.Refuse("READONLY it is the set's");
+        node.dependencies.verdict = new WriteVerdict.Refuse("READONLY it is the set's");
         assertThat(eval("return redis.call('SET','a','1')")).startsWith("-READONLY it is the set's");
-        node.surroundings.verdict = new WriteVerdict.Park();
+        node.dependencies.verdict = new WriteVerdict.Park();
         assertThat(eval("return redis.call('SET','a','1')")).startsWith("-ERR Writes are briefly paused on this node");
         assertThat(eval("return redis.call('GET','a')")).isEqualTo("nil");
     }
@@ -287,7 +287,7 @@ final class ScriptsTest {
     }
 
     @Test
-    void whoever_waits_for_a_key_is_served_behind_the_script() {
+    void a_blocked_client_is_served_after_the_script() {
         other.send("BLPOP l 0");
 
         eval("redis.call('RPUSH','l','a') redis.call('RPUSH','l','b') redis.call('LPOP','l')");
@@ -365,22 +365,22 @@ final class ScriptsTest {
             })
     void a_script_that_changes_more_than_the_heap_can_gather_is_refused_the_rest(String script) {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
-        node.history();
+        node.takePropagated();
 
         assertThat(eval(script)).startsWith("-OOM the changes of this script or transaction are too large");
 
-        assertThat(node.history()).contains("MULTI").endsWith("EXEC").hasSizeLessThan(10_000);
+        assertThat(node.takePropagated()).contains("MULTI").endsWith("EXEC").hasSizeLessThan(10_000);
         assertThat(client.send("SET k v")).isEqualTo("+OK");
     }
 
     @Test
-    void a_transaction_of_scripts_has_no_more_room_than_one() {
+    void the_scripts_of_a_transaction_share_one_budget() {
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         client.send("MULTI");
         client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");
         client.send("EVAL", "return redis.call('SET','k','v')", "0");
         String answer = client.send("EXEC");
-        node.turn();
+        node.runIteration();
 
         assertThat(answer + client.received()).contains("-OOM the changes of this script or transaction are too large");
     }
@@ -400,7 +400,7 @@ final class ScriptsTest {
 
     @Test
     void time_goes_on_in_a_script() {
-        node.clock.nanosALook(1_000_000);
+        node.clock.nanosPerRead(1_000_000);
         node.engine.onScriptYield(() -> node.clock.advanceMillis(1000));
 
         assertThat(eval("local t=redis.call('TIME')[1] for i=1,1000000 do end return redis.call('TIME')[1] ~= t"))

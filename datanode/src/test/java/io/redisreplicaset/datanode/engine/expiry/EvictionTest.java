@@ -87,7 +87,7 @@ final class EvictionTest {
     }
 
     @Test
-    void lets_those_go_first_that_were_not_used_for_the_longest_time() {
+    void evicts_the_least_recently_used_keys_first() {
         client.send("CONFIG SET maxmemory-samples 20");
         fill(0, 200);
         node.clock.advanceMillis(60_000);
@@ -102,7 +102,7 @@ final class EvictionTest {
     }
 
     @Test
-    void lets_those_go_first_that_are_used_least() {
+    void evicts_the_least_frequently_used_keys_first() {
         client.send("CONFIG SET maxmemory-samples 20");
         client.send("CONFIG SET lfu-log-factor 0");
         client.send("CONFIG SET maxmemory-policy allkeys-lfu");
@@ -120,7 +120,7 @@ final class EvictionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"volatile-lru", "volatile-lfu", "volatile-random", "volatile-ttl"})
-    void keeps_keys_without_an_end_where_the_policy_says_so(String policy) {
+    void volatile_policies_keep_keys_without_a_ttl(String policy) {
         fill(0, 50);
         for (int i = 0; i < 20; i++) {
             client.send("PEXPIRE key:" + i + " " + (1_000_000 + i));
@@ -136,7 +136,7 @@ final class EvictionTest {
     }
 
     @Test
-    void lets_those_go_first_that_would_end_soonest() {
+    void evicts_the_keys_with_the_shortest_ttl_first() {
         client.send("CONFIG SET maxmemory-samples 20");
         fill(0, 50);
         for (int i = 0; i < 50; i++) {
@@ -150,41 +150,41 @@ final class EvictionTest {
     }
 
     @Test
-    void tells_replicas_watchers_and_subscribers_of_each_key() {
+    void notifies_replicas_watchers_and_subscribers_of_each_key() {
         client.send("CONFIG SET notify-keyspace-events Ee");
         ClientUnderTest listener = node.client();
         listener.send("SUBSCRIBE __keyevent@0__:evicted");
         client.send("SET only " + "x".repeat(1000));
         ClientUnderTest watcher = node.client();
         watcher.send("WATCH only");
-        node.history();
+        node.takePropagated();
         limit("allkeys-random", -1);
 
         client.send("PING");
 
-        assertThat(node.history()).contains("DEL only");
+        assertThat(node.takePropagated()).contains("DEL only");
         assertThat(listener.received()).contains("evicted", "only");
         watcher.send("MULTI");
         assertThat(watcher.send("EXEC")).isEqualTo("nil[]");
     }
 
     @Test
-    void evictions_are_told_as_unlink_where_that_is_wanted() {
+    void lazy_evictions_are_propagated_as_unlink() {
         client.send("CONFIG SET lazyfree-lazy-eviction yes");
         fill(0, 1);
-        node.history();
+        node.takePropagated();
         limit("allkeys-random", -1);
 
         client.send("PING");
 
-        assertThat(node.history()).containsExactly("UNLINK key:0");
+        assertThat(node.takePropagated()).containsExactly("UNLINK key:0");
     }
 
     @Test
     void a_replica_holds_whatever_its_master_holds() {
         fill(0, 10);
         limit("allkeys-random", -1);
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         client.send("GET key:1");
 
@@ -194,7 +194,7 @@ final class EvictionTest {
     }
 
     @Test
-    void refuses_to_grow_around_holes_until_they_are_closed() {
+    void rejects_writes_until_fragmented_memory_is_compacted() {
         for (int i = 0; i < 20_000; i++) {
             client.send("SET small:" + i + " " + "x".repeat(100));
         }
@@ -212,8 +212,8 @@ final class EvictionTest {
         assertThat(node.core.memoryLimits().use().usedBytes())
                 .isLessThan(node.core.memoryLimits().use().maxBytes() / 10 * 9);
 
-        node.pass(1000);
-        node.pass(1000);
+        node.advanceTime(1000);
+        node.advanceTime(1000);
 
         assertThat(client.send("SET large " + "x".repeat(1000))).isEqualTo("+OK");
     }
@@ -259,14 +259,14 @@ final class EvictionTest {
     }
 
     @Test
-    void a_node_that_nobody_asks_goes_on_evicting_until_it_is_within_its_limit_and_then_sleeps() {
+    void an_idle_node_evicts_until_it_is_within_its_limit_and_then_sleeps() {
         fill(0, 500);
         client.send("CONFIG SET maxmemory-eviction-tenacity 0");
         limit("allkeys-random", -300_000);
-        node.pass(100);
+        node.advanceTime(100);
 
         for (int turn = 0; turn < 100 && node.engine.maySleepNanos() == 0; turn++) {
-            node.turn();
+            node.runIteration();
         }
 
         assertThat(node.core.memoryLimits().use().isOverLimit()).isFalse();
@@ -278,11 +278,11 @@ final class EvictionTest {
         client.send("CONFIG SET repl-backlog-size 16kb maxmemory-eviction-tenacity 0");
         fill(0, 3000);
         limit("allkeys-random", -2_000_000);
-        node.pass(100);
+        node.advanceTime(100);
         assertThat(node.engine.maySleepNanos()).isPositive();
 
-        node.history();
-        node.pass(100);
+        node.takePropagated();
+        node.advanceTime(100);
 
         assertThat(node.engine.maySleepNanos()).isZero();
     }
@@ -322,8 +322,8 @@ final class EvictionTest {
     }
 
     @Test
-    void a_replica_evicts_where_it_is_told_to_and_keeps_that_out_of_the_history() {
-        node.surroundings.isReplica = true;
+    void a_replica_evicts_if_configured_and_does_not_propagate_it() {
+        node.dependencies.isReplica = true;
         client.send("CONFIG SET replica-ignore-maxmemory no");
         limit("allkeys-random", 100_000);
 
@@ -332,11 +332,11 @@ final class EvictionTest {
         }
 
         assertThat(node.stored(0)).isBetween(50L, 110L);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
-    void a_replica_of_a_set_can_not_be_told_to_evict() {
+    void a_replica_of_a_set_cannot_be_configured_to_evict() {
         assertThat(new EngineUnderTest("replicaset-id some").client().send("CONFIG SET replica-ignore-maxmemory no"))
                 .contains("must be yes in a set");
         assertThatThrownBy(() -> new EngineUnderTest("replicaset-id some", "replica-ignore-maxmemory no"))
@@ -354,10 +354,10 @@ final class EvictionTest {
         client.send("GET k");
 
         client.send("EXEC");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).contains("v");
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .startsWith("SELECT 0", "MULTI", "SET k v PXAT 1800000000000", "SETRANGE big 1000000 x", "EXEC");
         assertThat(client.client().lastWriteOffset()).isPositive();
     }

@@ -28,7 +28,7 @@ final class ExpiryTest {
         for (int i = 0; i < MANY; i++) {
             expiring("k" + i, millis);
         }
-        node.history();
+        node.takePropagated();
     }
 
     @Test
@@ -43,92 +43,92 @@ final class ExpiryTest {
     }
 
     @Test
-    void a_master_deletes_what_it_meets() {
+    void a_master_deletes_expired_keys_on_access() {
         expiring("a", 100);
         expiring("b", 100);
-        node.history();
+        node.takePropagated();
         node.clock.advanceMillis(101);
 
         client.send("MGET a b");
 
-        assertThat(node.history()).containsExactly("MULTI", "DEL a", "DEL b", "EXEC");
+        assertThat(node.takePropagated()).containsExactly("MULTI", "DEL a", "DEL b", "EXEC");
         assertThat(node.stored(0)).isZero();
         assertThat(node.core.diagnostics().stats().expiredKeys).isEqualTo(2);
         assertThat(node.core.diagnostics().stats().keyspaceMisses).isEqualTo(2);
     }
 
     @Test
-    void a_master_deletes_what_nobody_asks_for() {
+    void a_master_expires_keys_actively() {
         expiring("a", 100);
         expiring("b", 100_000);
-        node.history();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
-        assertThat(node.history()).containsExactly("DEL a");
+        assertThat(node.takePropagated()).containsExactly("DEL a");
         assertThat(node.stored(0)).isEqualTo(1);
     }
 
     @Test
-    void each_of_those_deletions_stands_by_itself_in_the_history() {
+    void active_expiry_propagates_each_deletion_separately() {
         client.send("SELECT 1");
         expiring("a", 100);
         client.send("SELECT 2");
         expiring("b", 100);
         expiring("c", 100);
-        node.history();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
-        assertThat(node.history()).containsExactlyInAnyOrder("SELECT 1", "DEL a", "SELECT 2", "DEL b", "DEL c");
+        assertThat(node.takePropagated()).containsExactlyInAnyOrder("SELECT 1", "DEL a", "SELECT 2", "DEL b", "DEL c");
     }
 
     @Test
-    void deletions_are_told_as_unlink_where_that_is_wanted() {
+    void lazy_deletions_are_propagated_as_unlink() {
         client.send("CONFIG SET lazyfree-lazy-expire yes");
         expiring("a", 100);
-        node.history();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
-        assertThat(node.history()).containsExactly("UNLINK a");
+        assertThat(node.takePropagated()).containsExactly("UNLINK a");
     }
 
     @Test
     void a_sweep_takes_all_where_it_has_the_time() {
         manyExpiring(100);
 
-        node.pass(101);
+        node.advanceTime(101);
 
         assertThat(node.stored(0)).isZero();
-        assertThat(node.history()).hasSize(MANY).allMatch(line -> line.startsWith("DEL k"));
+        assertThat(node.takePropagated()).hasSize(MANY).allMatch(line -> line.startsWith("DEL k"));
     }
 
     @Test
-    void a_sweep_ends_in_time_and_goes_on_at_the_next_turn() {
+    void a_sweep_ends_in_time_and_continues_in_the_next_iteration() {
         manyExpiring(100);
         // Each clock read uses 1/10 of the time budget of an active expiry cycle.
-        node.clock.nanosALook(100_000);
+        node.clock.nanosPerRead(100_000);
         node.clock.advanceMillis(101);
 
-        node.turn();
+        node.runIteration();
         long left = node.stored(0);
 
         assertThat(left).isBetween(MANY / 2L, MANY - 1L);
         assertThat(node.engine.maySleepNanos()).isLessThan(4_000_000);
-        node.pass(4);
+        node.advanceTime(4);
         assertThat(node.stored(0)).isLessThan(left);
     }
 
     @Test
     void a_sweep_takes_more_time_where_more_effort_is_wanted() {
         manyExpiring(100);
-        node.clock.nanosALook(100_000);
-        node.pass(101);
+        node.clock.nanosPerRead(100_000);
+        node.advanceTime(101);
         long byLeastEffort = MANY - node.stored(0);
         client.send("CONFIG SET active-expire-effort 3");
 
-        node.pass(4);
+        node.advanceTime(4);
 
         assertThat(MANY - node.stored(0) - byLeastEffort).isBetween(byLeastEffort * 5 / 2, byLeastEffort * 3);
     }
@@ -145,7 +145,7 @@ final class ExpiryTest {
 
         int turns = 0;
         while (node.stored(0) > 300) {
-            node.pass(100);
+            node.advanceTime(100);
             assertThat(++turns).isLessThan(100);
         }
 
@@ -159,9 +159,9 @@ final class ExpiryTest {
         }
         manyExpiring(100);
 
-        node.pass(101);
+        node.advanceTime(101);
         for (int i = 0; i < 10; i++) {
-            node.pass(100);
+            node.advanceTime(100);
         }
 
         assertThat(node.stored(0) - MANY).isLessThan(MANY / 4);
@@ -173,9 +173,9 @@ final class ExpiryTest {
         for (int i = 0; i < 3; i++) {
             manyExpiring(100);
             expiring("living" + i, 1_000_000);
-            node.pass(101);
+            node.advanceTime(101);
             for (int j = 0; j < 10; j++) {
-                node.pass(100);
+                node.advanceTime(100);
             }
         }
 
@@ -189,19 +189,19 @@ final class ExpiryTest {
         tester.send("DEBUG SET-ACTIVE-EXPIRE 0");
         tester.send("SET a v PX 100");
 
-        tested.pass(101);
+        tested.advanceTime(101);
         assertThat(tested.stored(0)).isEqualTo(1);
         tester.send("DEBUG SET-ACTIVE-EXPIRE 1");
-        tested.pass(100);
+        tested.advanceTime(100);
         assertThat(tested.stored(0)).isZero();
     }
 
     @Test
-    void a_replica_hides_what_is_over_and_keeps_it() {
+    void a_replica_hides_expired_keys_and_keeps_them() {
         expiring("a", 100);
-        node.history();
-        node.surroundings.isReplica = true;
-        node.pass(101);
+        node.takePropagated();
+        node.dependencies.isReplica = true;
+        node.advanceTime(101);
 
         assertThat(client.send("GET a")).isEqualTo("nil");
         assertThat(client.send("EXISTS a")).isEqualTo(":0");
@@ -211,12 +211,12 @@ final class ExpiryTest {
         assertThat(client.send("RANDOMKEY")).isEqualTo("nil");
         assertThat(client.send("DBSIZE")).isEqualTo(":1");
         assertThat(node.stored(0)).isEqualTo(1);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @Test
     void a_replica_obeys_its_upstream_to_which_the_key_is_there() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5", "PXAT", Long.toString(node.clock.unixMillis() + 100));
         node.clock.advanceMillis(101);
 
@@ -229,7 +229,7 @@ final class ExpiryTest {
 
     @Test
     void a_replica_deletes_when_its_upstream_says_so() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5", "PXAT", "1");
 
         node.fromUpstream("DEL", "a");
@@ -239,7 +239,7 @@ final class ExpiryTest {
 
     @Test
     void a_replica_does_not_judge_a_time_that_its_upstream_sets() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.fromUpstream("SET", "a", "5");
 
         node.fromUpstream("PEXPIREAT", "a", "1");
@@ -251,45 +251,45 @@ final class ExpiryTest {
     @Test
     void a_replica_that_becomes_a_master_deletes_what_it_hid() {
         expiring("a", 100);
-        node.surroundings.isReplica = true;
-        node.pass(101);
-        node.history();
+        node.dependencies.isReplica = true;
+        node.advanceTime(101);
+        node.takePropagated();
 
-        node.surroundings.isReplica = false;
-        node.pass(100);
+        node.dependencies.isReplica = false;
+        node.advanceTime(100);
 
         assertThat(node.stored(0)).isZero();
-        assertThat(node.history()).containsExactly("DEL a");
+        assertThat(node.takePropagated()).containsExactly("DEL a");
     }
 
     @Test
     void nothing_is_deleted_while_writes_are_held() {
         expiring("a", 100);
         client.send("CLIENT PAUSE 1000 WRITE");
-        node.history();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
         assertThat(client.send("GET a")).isEqualTo("nil");
         assertThat(node.stored(0)).isEqualTo(1);
-        assertThat(node.history()).isEmpty();
-        node.pass(1000);
+        assertThat(node.takePropagated()).isEmpty();
+        node.advanceTime(1000);
         assertThat(node.stored(0)).isZero();
     }
 
     @Test
     void nothing_is_deleted_while_the_set_holds_writes() {
         expiring("a", 100);
-        node.surroundings.verdict = new WriteVerdict.Park();
-        node.history();
+        node.dependencies.verdict = new WriteVerdict.Park();
+        node.takePropagated();
 
-        node.pass(101);
+        node.advanceTime(101);
 
         assertThat(client.send("GET a")).isEqualTo("nil");
         assertThat(node.stored(0)).isEqualTo(1);
-        assertThat(node.history()).isEmpty();
-        node.surroundings.verdict = new WriteVerdict.Execute();
-        node.pass(1000);
+        assertThat(node.takePropagated()).isEmpty();
+        node.dependencies.verdict = new WriteVerdict.Execute();
+        node.advanceTime(1000);
         assertThat(node.stored(0)).isZero();
     }
 
@@ -299,18 +299,18 @@ final class ExpiryTest {
         expiring("a", 100);
         client.send("SELECT 0");
         client.send("SET a new");
-        node.history();
+        node.takePropagated();
         node.clock.advanceMillis(101);
 
         assertThat(client.send("MOVE a 1")).isEqualTo(":1");
 
-        assertThat(node.history()).containsExactly("SELECT 1", "MULTI", "DEL a", "SELECT 0", "MOVE a 1", "EXEC");
+        assertThat(node.takePropagated()).containsExactly("SELECT 1", "MULTI", "DEL a", "SELECT 0", "MOVE a 1", "EXEC");
     }
 
     @Test
     void a_clock_that_jumps_back_brings_a_key_back_that_is_still_there() {
         expiring("a", 100);
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.clock.jumpMillis(101);
         assertThat(client.send("GET a")).isEqualTo("nil");
 
@@ -320,7 +320,7 @@ final class ExpiryTest {
     }
 
     @Test
-    void those_who_asked_hear_that_a_key_has_expired() {
+    void subscribers_receive_expired_events() {
         client.send("CONFIG SET notify-keyspace-events Ex");
         ClientUnderTest listener = node.client();
         listener.send("SUBSCRIBE __keyevent@0__:expired");
@@ -328,7 +328,7 @@ final class ExpiryTest {
         expiring("met", 200);
         expiring("replaced", 300);
 
-        node.pass(101);
+        node.advanceTime(101);
         assertThat(listener.received()).isEqualTo("[\"message\", \"__keyevent@0__:expired\", \"swept\"]");
         node.clock.advanceMillis(100);
         client.send("GET met");
@@ -343,7 +343,7 @@ final class ExpiryTest {
         Client upstream = new Client(7, new FakeConnection("10.9.9.9:1"), 0);
         upstream.kind(Client.Kind.UPSTREAM);
         expiring("a", 100);
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.clock.advanceMillis(101);
 
         node.fromUpstream(upstream, "GET", "a");

@@ -37,7 +37,7 @@ final class EventLoopTimerTest {
     }
 
     @Test
-    void a_turn_lasts_from_its_first_request_less_the_wait_for_a_processor() {
+    void an_iteration_is_timed_from_its_first_request_excluding_cpu_wait() {
         timer.begin();
         pass(30, 25);
         timer.begin();
@@ -48,7 +48,7 @@ final class EventLoopTimerTest {
     }
 
     @Test
-    void the_longest_stays_whatever_happens_between_turns() {
+    void the_maximum_ignores_time_between_iterations() {
         for (long millis : new long[] {3, 9, 4}) {
             pass(100, 50);
             timer.begin();

@@ -67,7 +67,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void counts_keys_and_tells_how_long_they_live() {
+    void reports_key_counts_and_average_ttl() {
         client.send("SET a 1");
         client.send("SET b 1 PX 5000");
         client.send("SELECT 3");
@@ -78,7 +78,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void tells_of_the_server() {
+    void reports_the_server_section() {
         node.clock.advanceMillis(90_000_000);
 
         assertThat(lines("server"))
@@ -137,7 +137,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void tells_how_long_commands_took_for_the_percentiles_that_are_wanted() {
+    void reports_the_configured_latency_percentiles() {
         client.send("GET a");
         assertThat(lines("latencystats")).contains("latency_percentiles_usec_get:p50=0.001,p99=0.001,p99.9=0.001");
 
@@ -152,7 +152,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void tells_of_each_part_of_the_process_how_much_memory_it_may_have() {
+    void reports_the_memory_limit_of_each_part_of_the_process() {
         long megabyte = 1L << 20;
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(50 * megabyte, 40 * megabyte));
         node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(256 * megabyte));
@@ -177,7 +177,7 @@ final class InfoReportTest {
         assertThat(lines("memory")).contains("lazyfree_pending_objects:1", "lazyfreed_objects:0");
 
         for (int i = 0; i < 100; i++) {
-            node.turn();
+            node.runIteration();
         }
         assertThat(lines("memory")).contains("lazyfree_pending_objects:0", "lazyfreed_objects:1");
 
@@ -186,7 +186,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void tells_the_budget_that_the_running_snapshot_began_with_and_what_it_holds() {
+    void reports_the_initial_budget_and_the_usage_of_the_running_snapshot() {
         Memory memory = node.core.dataset().keyspace().memory();
         int piece = memory.allocate(1 << 20);
         memory.beginSnapshot(5_000_000);
@@ -199,7 +199,7 @@ final class InfoReportTest {
     }
 
     @Test
-    void tells_how_long_more_memory_was_used_than_may_be() {
+    void reports_how_long_maxmemory_was_exceeded() {
         client.send("CONFIG SET maxmemory 1");
         client.send("PING");
         node.clock.advanceMillis(50);
@@ -217,7 +217,7 @@ final class InfoReportTest {
         client.send("SET goes 1 PX 1");
         assertThat(lines("stats")).contains("expired_stale_perc:0.00", "expired_time_cap_reached_count:0");
 
-        node.pass(200);
+        node.advanceTime(200);
 
         assertThat(lines("stats")).contains("expired_keys:1").noneMatch(line -> line.equals("expired_stale_perc:0.00"));
     }
@@ -225,9 +225,9 @@ final class InfoReportTest {
     @Test
     void an_error_of_a_script_forges_no_lines() {
         client.send("EVAL_RO", "return {err='x\\r\\nrole:slave\\r\\ny z'}", "0");
-        node.turn();
+        node.runIteration();
         client.send("EVAL_RO", "return {err='a:b#c\\133 z'}", "0");
-        node.turn();
+        node.runIteration();
 
         assertThat(lines("errorstats"))
                 .containsExactly("# Errorstats", "errorstat_a_b_c_:count=1", "errorstat_x:count=1");

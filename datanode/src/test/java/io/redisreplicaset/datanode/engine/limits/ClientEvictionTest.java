@@ -27,71 +27,71 @@ final class ClientEvictionTest {
         List<ClientUnderTest> clients =
                 Stream.of(MB, 2 * MB, 3 * MB, MB / 2).map(this::withInput).toList();
 
-        node.turn();
+        node.runIteration();
 
-        assertThat(clients).extracting(ClientUnderTest::isGone).containsExactly(false, false, true, false);
+        assertThat(clients).extracting(ClientUnderTest::isDisconnected).containsExactly(false, false, true, false);
         assertThat(other.send("INFO stats")).contains("evicted_clients:1");
         assertThat(node.logged).anyMatch(line -> line.startsWith("Evicting client: id="));
         assertThat(node.core.clientState().clients().size()).isEqualTo(4);
     }
 
     @Test
-    void replies_that_nobody_reads_count_and_so_do_queued_commands_and_names() {
+    void unread_replies_queued_commands_and_channel_names_count() {
         ClientUnderTest reader = node.client();
         reader.connection.pendingBytes = 5 * MB;
         node.engine.recount(reader.client());
-        node.turn();
-        assertThat(reader.isGone()).isTrue();
+        node.runIteration();
+        assertThat(reader.isDisconnected()).isTrue();
 
         ClientUnderTest writer = node.client();
         writer.send("MULTI");
         writer.send("SET a " + "x".repeat(5 * MB));
-        node.turn();
-        assertThat(writer.isGone()).isTrue();
+        node.runIteration();
+        assertThat(writer.isDisconnected()).isTrue();
 
         ClientUnderTest listener = node.client();
         for (int i = 0; i < 20_000; i++) {
             listener.send("SUBSCRIBE " + i);
         }
-        node.turn();
-        assertThat(listener.isGone()).isTrue();
+        node.runIteration();
+        assertThat(listener.isDisconnected()).isTrue();
     }
 
     @Test
-    void who_asked_for_it_is_spared() {
+    void a_no_evict_client_is_not_evicted() {
         ClientUnderTest spared = withInput(5 * MB);
         spared.send("CLIENT NO-EVICT ON");
-        node.turn();
-        assertThat(spared.isGone()).isFalse();
+        node.runIteration();
+        assertThat(spared.isDisconnected()).isFalse();
 
         spared.send("CLIENT NO-EVICT OFF");
-        node.turn();
-        assertThat(spared.isGone()).isTrue();
+        node.runIteration();
+        assertThat(spared.isDisconnected()).isTrue();
     }
 
     @Test
-    void a_smaller_limit_is_in_force_at_once_and_none_lets_everybody_be() {
+    void a_smaller_limit_applies_at_once_and_zero_disables_eviction() {
         ClientUnderTest client = withInput(3 * MB);
-        node.turn();
+        node.runIteration();
         other.send("CONFIG SET maxmemory-clients 0");
         client.connection.inputBytes = 50 * MB;
         node.engine.recount(client.client());
-        node.turn();
-        assertThat(client.isGone()).isFalse();
+        node.runIteration();
+        assertThat(client.isDisconnected()).isFalse();
 
         other.send("CONFIG SET maxmemory 10mb maxmemory-clients 10%");
-        node.turn();
+        node.runIteration();
 
-        assertThat(client.isGone()).isTrue();
+        assertThat(client.isDisconnected()).isTrue();
     }
 
     @Test
-    void however_small_the_limit_somebody_can_still_raise_it() {
+    void however_small_the_limit_a_client_can_still_raise_it() {
         other.send("CONFIG SET maxmemory-clients 1");
         ClientUnderTest client = withInput(100_000);
-        node.turn();
+        node.runIteration();
 
-        assertThat(client.isGone()).isFalse();
+        assertThat(client.isDisconnected()).isFalse();
     }
 
     @Test

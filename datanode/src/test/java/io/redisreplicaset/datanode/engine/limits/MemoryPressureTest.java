@@ -36,7 +36,7 @@ final class MemoryPressureTest {
                         + replicaBytes
                         + large.connection.pendingBytes
                         + small.connection.pendingBytes
-                        + (large.isGone() ? 0 : large.connection.inputBytes);
+                        + (large.isDisconnected() ? 0 : large.connection.inputBytes);
             }
 
             @Override
@@ -68,12 +68,12 @@ final class MemoryPressureTest {
         small.connection.pendingBytes = MIB;
         liveBytes = liveMib * MIB;
 
-        node.pass(1);
+        node.advanceTime(1);
 
         assertThat(garbageBytes).isZero();
-        assertThat(List.of(large.isGone(), !memory.hasSnapshot(), replicaBytes == 0, small.isGone()))
+        assertThat(List.of(large.isDisconnected(), !memory.hasSnapshot(), replicaBytes == 0, small.isDisconnected()))
                 .containsExactly(steps >= 1, steps >= 2, steps >= 3, steps >= 4);
-        assertThat(writer.isGone()).isFalse();
+        assertThat(writer.isDisconnected()).isFalse();
     }
 
     @Test
@@ -82,10 +82,10 @@ final class MemoryPressureTest {
         large.connection.inputBytes = 24 * MIB;
 
         assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNull();
-        assertThat(large.isGone()).isFalse();
+        assertThat(large.isDisconnected()).isFalse();
 
         assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB)).isNotNull();
-        assertThat(large.isGone()).isTrue();
+        assertThat(large.isDisconnected()).isTrue();
     }
 
     @Test
@@ -94,7 +94,7 @@ final class MemoryPressureTest {
         large.connection.pendingBytes = 24 * MIB;
 
         assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNotNull();
-        assertThat(large.isGone()).isTrue();
+        assertThat(large.isDisconnected()).isTrue();
     }
 
     @Test
@@ -125,13 +125,13 @@ final class MemoryPressureTest {
     void writes_are_refused_below_maxmemory_while_the_rest_of_the_process_needs_the_memory() {
         writer.send("SETRANGE key 30000000 x");
         liveBytes = 69 * MIB;
-        node.pass(100);
+        node.advanceTime(100);
 
         assertThat(writer.send("SET a 1")).startsWith("-OOM");
         assertThat(node.core.memoryLimits().use().isFull()).isTrue();
 
         liveBytes = 0;
-        node.pass(100);
+        node.advanceTime(100);
 
         assertThat(writer.send("SET a 1")).isEqualTo("+OK");
         assertThat(node.core.memoryLimits().use().isFull()).isFalse();
@@ -146,7 +146,7 @@ final class MemoryPressureTest {
         assertThat(small.send("EXISTS a")).isEqualTo(":0");
 
         memory.endSnapshot();
-        node.turn();
+        node.runIteration();
         assertThat(writer.received()).isEqualTo("+OK");
     }
 }

@@ -24,13 +24,13 @@ final class OutputBufferBudgetTest {
         client.connection.pendingBytes = 2 * MB;
 
         assertThat(client.send("INCR n")).isEmpty();
-        node.turn();
+        node.runIteration();
         assertThat(other.send("INCR n")).isEqualTo(":1");
         assertThat(node.engine.maySleepNanos()).isPositive();
 
         client.connection.pendingBytes = 0;
         assertThat(node.engine.maySleepNanos()).isZero();
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).isEqualTo(":2");
     }
 
@@ -40,7 +40,7 @@ final class OutputBufferBudgetTest {
         assertThat(client.send("INCR n")).isEmpty();
 
         client.connection.inputBytes = Connection.MAX_BYTES_AHEAD + 1;
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(":1");
     }
@@ -51,7 +51,7 @@ final class OutputBufferBudgetTest {
         client.connection.pendingBytes = 2 * MB;
 
         client.send("UNSUBSCRIBE news");
-        node.turn();
+        node.runIteration();
 
         assertThat(other.send("PUBLISH news more")).isEqualTo(":0");
     }
@@ -64,43 +64,43 @@ final class OutputBufferBudgetTest {
 
         assertThat(other.send("PING")).isEqualTo("+PONG");
         other.send("INCR n");
-        node.turn();
+        node.runIteration();
         assertThat(node.stored(0)).isEqualTo(1);
 
         node.core.writePath().replyGate()
                 .committed(node.core.writePath().stream().offset(), node.core.writePath().stream().offset());
-        node.turn();
+        node.runIteration();
         assertThat(node.stored(0)).isEqualTo(2);
     }
 
     @Test
-    void the_client_that_takes_the_most_makes_room_for_a_reply() {
-        node.engine.outputRoom().reserveOutput(other.client(), 10 * MB);
+    void the_client_with_the_largest_buffer_is_evicted_for_a_reply() {
+        node.engine.outputBudget().reserveOutput(other.client(), 10 * MB);
         other.connection.pendingBytes = 10 * MB;
 
-        node.engine.outputRoom().reserveOutput(client.client(), 3 * MB);
+        node.engine.outputBudget().reserveOutput(client.client(), 3 * MB);
 
-        assertThat(other.isGone()).isTrue();
-        assertThat(client.isGone()).isFalse();
+        assertThat(other.isDisconnected()).isTrue();
+        assertThat(client.isDisconnected()).isFalse();
     }
 
     @Test
-    void replies_that_have_left_take_no_room() {
-        node.engine.outputRoom().reserveOutput(other.client(), 10 * MB);
-        node.engine.outputRoom().reserveOutput(client.client(), 10 * MB);
+    void sent_replies_use_no_budget() {
+        node.engine.outputBudget().reserveOutput(other.client(), 10 * MB);
+        node.engine.outputBudget().reserveOutput(client.client(), 10 * MB);
 
-        assertThat(other.isGone()).isFalse();
-        assertThat(client.isGone()).isFalse();
+        assertThat(other.isDisconnected()).isFalse();
+        assertThat(client.isDisconnected()).isFalse();
     }
 
     @Test
-    void buffers_that_are_not_free_yet_are_no_room_for_a_large_reply() {
-        node.engine.outputRoom().reserveOutput(other.client(), 11 * MB);
+    void buffers_that_are_not_freed_yet_are_unavailable_for_a_large_reply() {
+        node.engine.outputBudget().reserveOutput(other.client(), 11 * MB);
         other.connection.pendingBytes = 11 * MB;
         other.connection.freesLater = true;
 
-        node.engine.outputRoom().reserveOutput(client.client(), 3 * MB);
+        node.engine.outputBudget().reserveOutput(client.client(), 3 * MB);
 
-        assertThat(client.isGone()).isTrue();
+        assertThat(client.isDisconnected()).isTrue();
     }
 }

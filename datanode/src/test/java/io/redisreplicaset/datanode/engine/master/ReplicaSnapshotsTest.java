@@ -37,17 +37,17 @@ final class ReplicaSnapshotsTest {
     private final SnapshotFixture node = new SnapshotFixture();
     private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
     private final Map<Object, FakeOutput> outputs = new HashMap<>();
-    private final ReplicaRegistry roster =
+    private final ReplicaRegistry registry =
             new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private ReplicaSnapshots snapshots =
-            new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
+            new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, registry, disk.scheduler, RdbMetadataSource.NONE);
     private int lastId;
 
     @BeforeEach
     void a_master_with_data() {
         disk = new SnapshotsOnDisk(node, directory);
-        snapshots = new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
+        snapshots = new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, registry, disk.scheduler, RdbMetadataSource.NONE);
         node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
         lineage.keep();
         for (int i = 0; i < 1000; i++) {
@@ -56,9 +56,9 @@ final class ReplicaSnapshotsTest {
     }
 
     private ReplicaPeer replica(boolean takesEndMark) {
-        ReplicaPeer peer = roster.peer(new Client(++lastId, new FakeConnection("10.0.0.2:" + lastId), 0));
+        ReplicaPeer peer = registry.peer(new Client(++lastId, new FakeConnection("10.0.0.2:" + lastId), 0));
         peer.supportsEof = takesEndMark;
-        roster.attach(peer);
+        registry.attach(peer);
         peer.awaitsSnapshot(false, node.clock.nanos());
         return peer;
     }
@@ -72,10 +72,10 @@ final class ReplicaSnapshotsTest {
     }
 
     /// Runs event-loop iterations, and the work of the disk and snapshot threads.
-    private void turns(int count) {
+    private void runIterations(int count) {
         for (int i = 0; i < count; i++) {
             snapshots.serve(node.clock.nanos());
-            disk.turns(1);
+            disk.runIterations(1);
         }
     }
 
@@ -108,9 +108,9 @@ final class ReplicaSnapshotsTest {
         ReplicaPeer modern = replica(true);
         ReplicaPeer old = replica(false);
         String wanted = node.digest();
-        turns(1);
+        runIterations(1);
         node.set(0, "key1", "changed");
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(modern))).isEqualTo(wanted);
         assertThat(digestOf(taken(old))).isEqualTo(wanted);
         assertThat(phase(modern)).isEqualTo(Phase.AWAITING_ACK);
@@ -119,7 +119,7 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void a_replica_learns_its_place_when_the_snapshot_begins() {
+    void a_replica_receives_its_offset_when_the_snapshot_begins() {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
         assertThat(((FakeConnection) replica.client().connection()).takeSent())
@@ -129,15 +129,15 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void whoever_comes_later_gets_the_next_one_as_soon_as_the_first_is_written() {
-        turns(0);
+    void a_late_replica_gets_the_next_snapshot_once_the_first_is_written() {
+        runIterations(0);
         ReplicaPeer first = replica(true);
         snapshots.serve(node.clock.nanos());
         ReplicaPeer second = replica(true);
         node.set(0, "key1", "changed");
         snapshots.serve(node.clock.nanos());
         assertThat(second.transfer()).isNull();
-        turns(8);
+        runIterations(8);
         assertThat(digestOf(taken(second))).isEqualTo(node.digest());
         assertThat(phase(first)).isEqualTo(Phase.AWAITING_ACK);
     }
@@ -146,10 +146,10 @@ final class ReplicaSnapshotsTest {
     void a_save_serves_replicas_that_still_wait_for_others_to_come() throws IOException {
         node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 3600L);
         ReplicaPeer replica = replica(true);
-        turns(2);
+        runIterations(2);
         assertThat(replica.transfer()).isNull();
         disk.snapshots.saveInBackground(false, false);
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(replica))).isEqualTo(node.digest());
         assertThat(disk.loaded()).isEqualTo(node.digest());
     }
@@ -158,28 +158,28 @@ final class ReplicaSnapshotsTest {
     void a_slow_replica_holds_neither_the_memory_nor_the_others() {
         ReplicaPeer slow = replica(true);
         ((FakeOutput) slow.output()).isFull = true;
-        turns(3);
+        runIterations(3);
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
-        assertThat(disk.walks.isIdle()).isTrue();
+        assertThat(disk.scheduler.isIdle()).isTrue();
         String wanted = node.digest();
         node.set(0, "key1", "changed");
         ReplicaPeer next = replica(true);
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(next))).isEqualTo(node.digest());
         ((FakeOutput) slow.output()).isFull = false;
-        turns(3);
+        runIterations(3);
         assertThat(digestOf(taken(slow))).isEqualTo(wanted);
     }
 
     @Test
-    void a_snapshot_that_nobody_waits_for_any_more_ends() throws IOException {
+    void a_snapshot_ends_when_its_last_replica_is_dropped() throws IOException {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
-        node.walks.runSome(0);
-        roster.drop(replica);
-        assertThat(disk.walks.isIdle()).isTrue();
+        node.snapshotRunner.runSome(0);
+        registry.drop(replica);
+        assertThat(disk.scheduler.isIdle()).isTrue();
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
-        turns(1);
+        runIterations(1);
         assertThat(disk.temporaries()).isEmpty();
         assertThat(node.logged).contains("Diskless rdb transfer, last replica dropped, killing fork child.");
     }
@@ -189,23 +189,23 @@ final class ReplicaSnapshotsTest {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
         node.core.dataset().keyspace().memory().prepare(1L << 40);
-        turns(2);
+        runIterations(2);
         assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
         assertThat(node.logged.toString()).contains("Full sync aborted: writes outpaced the snapshot");
         // The replica reconnects, and its full sync waits for the retry delay.
         ReplicaPeer again = replica(true);
-        turns(2);
+        runIterations(2);
         assertThat(again.transfer()).isNull();
         node.clock.advanceMillis(5000);
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(again))).isEqualTo(node.digest());
     }
 
     @Test
-    void a_full_disk_keeps_nobody_from_a_full_sync() throws IOException {
+    void a_full_disk_does_not_prevent_a_full_sync() throws IOException {
         Files.createSymbolicLink(directory.resolve("temp-4711-1.rdb"), Path.of("/dev/full"));
         ReplicaPeer replica = replica(true);
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(replica))).isEqualTo(node.digest());
     }
 
@@ -223,29 +223,29 @@ final class ReplicaSnapshotsTest {
         ReplicaPeer ours = replica(false);
         ours.supportsFieldTtls = true;
         ReplicaPeer other = replica(false);
-        turns(5);
+        runIterations(5);
 
         expiringField();
-        roster.pump(CommitNotice.UNTRACKED);
+        registry.pump(CommitNotice.UNTRACKED);
 
-        assertThat(roster.attached()).containsExactly(ours);
+        assertThat(registry.attached()).containsExactly(ours);
         assertThat(((FakeConnection) other.client().connection()).isClosed).isTrue();
         assertThat(node.logged.toString()).contains("the data now has hash field TTLs");
-        turns(5);
+        runIterations(5);
         assertThat(digestOf(taken(ours))).isNotEqualTo("0".repeat(40));
     }
 
     @Test
-    void whoever_wants_no_keys_gets_none_at_once() {
+    void a_replica_that_requests_no_keys_gets_an_empty_snapshot_at_once() {
         ReplicaPeer replica = replica(true);
         replica.wantsNoKeys = true;
         snapshots.serve(node.clock.nanos());
         assertThat(digestOf(taken(replica))).isEqualTo("0".repeat(40));
-        assertThat(disk.walks.isIdle()).isTrue();
+        assertThat(disk.scheduler.isIdle()).isTrue();
     }
 
     @Test
-    void whoever_wants_functions_without_keys_gets_them() {
+    void a_replica_can_request_functions_without_keys() {
         byte[] source = "#!lua name=a\nredis.register_function('f', redis.log)".getBytes(StandardCharsets.US_ASCII);
         node.core.dataset().functions().load(source, false, false);
         for (boolean wantsFunctions : new boolean[] {false, true}) {
@@ -259,23 +259,23 @@ final class ReplicaSnapshotsTest {
     }
 
     @Test
-    void whoever_wants_only_the_snapshot_is_let_go_behind_it() {
+    void an_rdb_only_replica_is_closed_after_the_snapshot() {
         ReplicaPeer replica = replica(false);
         replica.wantsSnapshotOnly = true;
-        turns(5);
+        runIterations(5);
         assertThat(((FakeConnection) replica.client().connection()).closesAfterFlush)
                 .isTrue();
-        assertThat(roster.attached()).isEqualTo(List.of());
+        assertThat(registry.attached()).isEqualTo(List.of());
     }
 
     @Test
-    void a_replica_that_takes_nothing_is_let_go_before_the_writes_of_one_turn_fill_the_buffers() {
+    void a_stalled_replica_is_dropped_before_one_iteration_fills_the_buffers() {
         int bufferBytes = 8 << 20;
         node.core.memoryLimits().use().bufferLimits(new BufferLimits(bufferBytes, bufferBytes));
         node.settings.set(Directives.REPL_BACKLOG_BYTES, 1L << 20);
         node.core.writePath().stream().capacity(1 << 20);
         replica(true);
-        turns(1);
+        runIterations(1);
 
         byte[] write = new byte[bufferBytes / 16];
         for (int i = 0; i < 32; i++) {
@@ -283,11 +283,11 @@ final class ReplicaSnapshotsTest {
             assertThat(node.core.writePath().stream().allocatedBytes()).isLessThan(bufferBytes * 3L / 4);
         }
 
-        assertThat(roster.attached()).isEmpty();
+        assertThat(registry.attached()).isEmpty();
     }
 
     @Test
-    void whoever_comes_while_a_file_is_written_shares_it_and_the_stream_behind_it() {
+    void a_replica_that_attaches_during_a_save_shares_the_file_and_the_stream_after_it() {
         node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
         ReplicaPeer first = replica(true);
         snapshots.serve(node.clock.nanos());
@@ -296,11 +296,11 @@ final class ReplicaSnapshotsTest {
         node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
 
         ReplicaPeer late = replica(true);
-        turns(8);
+        runIterations(8);
 
         assertThat(digestOf(taken(first))).isEqualTo(wanted);
         assertThat(digestOf(taken(late))).isEqualTo(wanted);
-        roster.pump(CommitNotice.UNTRACKED);
+        registry.pump(CommitNotice.UNTRACKED);
         assertThat(taken(late)).asString().isEqualTo("x");
     }
 
@@ -311,8 +311,8 @@ final class ReplicaSnapshotsTest {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
 
-        roster.drop(replica);
-        turns(5);
+        registry.drop(replica);
+        runIterations(5);
 
         assertThat(disk.loaded()).isEqualTo(node.digest());
     }
@@ -324,7 +324,7 @@ final class ReplicaSnapshotsTest {
 
         disk.snapshots.allRemoved();
 
-        assertThat(roster.attached()).isEmpty();
+        assertThat(registry.attached()).isEmpty();
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
     }
 
@@ -336,7 +336,7 @@ final class ReplicaSnapshotsTest {
         node.core.dataset().keyspace().clear();
 
         disk.snapshots.allRemoved();
-        assertThat(disk.walks.isIdle()).isTrue();
+        assertThat(disk.scheduler.isIdle()).isTrue();
         ((FakeOutput) replica(true).output()).isFull = true;
         disk.snapshots.awaitFlushSave();
 
@@ -348,10 +348,10 @@ final class ReplicaSnapshotsTest {
         replica(true);
         ReplicaPeer slow = replica(true);
         ((FakeOutput) slow.output()).isFull = true;
-        turns(5);
+        runIterations(5);
         assertThat(snapshots.isSending()).isTrue();
 
-        roster.drop(slow);
+        registry.drop(slow);
 
         assertThat(snapshots.isSending()).isFalse();
         assertThat(node.logged).anyMatch(line -> line.endsWith("1 replicas still up."));

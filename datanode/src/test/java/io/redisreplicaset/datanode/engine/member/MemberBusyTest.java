@@ -31,8 +31,8 @@ final class MemberBusyTest {
     private final WiredNode node;
     private final VirtualClock clock;
 
-    MemberBusyTest(@TempDir Path folder) {
-        node = WiredNode.closingWhenIsolated(folder, true);
+    MemberBusyTest(@TempDir Path dataDirectory) {
+        node = WiredNode.closingWhenIsolated(dataDirectory, true);
         clock = node.engine.clock;
     }
 
@@ -41,10 +41,10 @@ final class MemberBusyTest {
     /// @return the virtual milliseconds that passed
     private long runScripts() {
         long began = clock.nanos();
-        clock.nanosALook(10 * MILLI);
-        node.engine.turn();
-        clock.nanosALook(0);
-        node.settle();
+        clock.nanosPerRead(10 * MILLI);
+        node.engine.runIteration();
+        clock.nanosPerRead(0);
+        node.runUntilIdle();
         return (clock.nanos() - began) / MILLI;
     }
 
@@ -62,14 +62,14 @@ final class MemberBusyTest {
     }
 
     private void promoteWithPeer() {
-        node.order("PEERS set-1 cache-1 10.0.0.1 6379");
+        node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         node.promote(1, PEER);
         node.heartbeatFrom("cache-1", PEER, 1);
         node.ackedBy(PEER, 1);
     }
 
     private long heardMillis() {
-        Matcher heard = Pattern.compile('"' + PEER + "\", :1, :(\\d+)").matcher(node.order("STATUS"));
+        Matcher heard = Pattern.compile('"' + PEER + "\", :1, :(\\d+)").matcher(node.coordinatorCommand("STATUS"));
         assertThat(heard.find()).isTrue();
         return Long.parseLong(heard.group(1));
     }
@@ -101,10 +101,10 @@ final class MemberBusyTest {
         assertThat(eval(ENDLESS, "")).startsWith("-ERR Script refused");
     }
 
-private String askSlowly(ClientUnderTest client, String... request) { clock.nanosALook(10 * MILLI); String reply = client.send(request); clock.nanosALook(0); node.settle(); return reply + client.received(); }
+private String askSlowly(ClientUnderTest client, String... request) { clock.nanosPerRead(10 * MILLI); String reply = client.send(request); clock.nanosPerRead(0); node.runUntilIdle(); return reply + client.received(); }
 
 @Test void a_slow_pattern_is_killed_before_the_busy_timeout_and_its_retry_at_once() {
-node.promote(1); ClientUnderTest client = node.client(); client.send("SET", "a".repeat(200_000), "1"); node.settle(); client.received();
+node.promote(1); ClientUnderTest client = node.client(); client.send("SET", "a".repeat(200_000), "1"); node.runUntilIdle(); client.received();
 String pattern = "*" + "a".repeat(20_000) + "b"; long began = clock.nanos();
 
 assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
@@ -121,8 +121,8 @@ void a_killed_set_operation_changes_nothing(String command) {
 node.promote(1); for (int i = 0; i < 1000; i++) { node.ask("SADD s m" + i); }
 Keyspace keyspace = node.engine.core.dataset().keyspace(); long usedBytes = keyspace.memory().usedBytes(); ClientUnderTest client = node.client();
 
-clock.nanosALook(1000 * MILLI); String reply = client.send(command + " s".repeat(300)); clock.nanosALook(0); node.settle();
-while (keyspace.hasPendingLazyFree()) { node.engine.turn(); }
+clock.nanosPerRead(1000 * MILLI); String reply = client.send(command + " s".repeat(300)); clock.nanosPerRead(0); node.runUntilIdle();
+while (keyspace.hasPendingLazyFree()) { node.engine.runIteration(); }
 
 assertThat(reply + client.received()).startsWith("-ERR Command killed");
 assertThat(keyspace.size()).isOne(); assertThat(keyspace.memory().usedBytes()).isEqualTo(usedBytes); }
@@ -262,7 +262,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
     }
 
     @Test
-    void without_a_successor_a_script_that_has_written_ends_at_twice_the_limit_and_its_writes_are_history() {
+    void without_a_successor_a_writing_script_ends_at_twice_the_limit_and_is_propagated() {
         node.promote(1);
         long before = node.offset();
         ClientUnderTest client = node.client();
@@ -280,7 +280,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
         node.promote(1, PEER);
         ClientUnderTest client = node.client();
         client.send("EVAL", "return redis.call('SET', 'a', 1)", "0");
-        node.settle();
+        node.runUntilIdle();
         assertThat(node.engine.stored(0)).isZero();
 
         node.ackedBy(PEER, 1);
@@ -305,7 +305,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
 
         for (int i = 0; i < 5; i++) {
             node.runLongCommand(3000);
-            node.settle();
+            node.runUntilIdle();
         }
 
         assertThat(heardMillis()).isGreaterThan(2000);
@@ -313,9 +313,9 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
 
     @Test
     void a_long_command_never_extends_the_lease() {
-        node.order("PEERS set-1 cache-1 10.0.0.1 6379");
+        node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         node.promote(1, PEER, "c".repeat(40));
-        node.pass(15_000);
+        node.advance(15_000);
         node.heartbeatFrom("cache-1", PEER, 1);
 
         node.runLongCommand(25_000);
@@ -324,16 +324,16 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
         assertThat(node.status("writesOpen")).isEqualTo("1");
         assertThat(node.engine.stored(0)).isZero();
 
-        node.pass(2100);
+        node.advance(2100);
         assertThat(writer.received()).startsWith("-NOREPLICAS");
         assertThat(node.status("writesOpen")).isEqualTo("0");
     }
 
     /// Sends a script that reads for about 400 ms and then writes, 200 ms before the lease ends.
     private ClientUnderTest sendScriptThatOutlastsTheLease() {
-        node.order("PEERS set-1 cache-1 10.0.0.1 6379");
+        node.coordinatorCommand("PEERS set-1 cache-1 10.0.0.1 6379");
         node.promote(1, PEER, "c".repeat(40));
-        node.pass(15_000);
+        node.advance(15_000);
         node.heartbeatFrom("cache-1", PEER, 1);
         node.runLongCommand(1800);
         ClientUnderTest client = node.client();
@@ -373,7 +373,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
         writer.send("SET a 1");
 
         master.runLongCommand(6000);
-        master.settle();
+        master.runUntilIdle();
         master.ackedBy(PEER, 1);
 
         assertThat(writer.received()).isEqualTo("+OK");
@@ -386,7 +386,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
         writer.send("SET a 1");
 
         node.runLongCommand(25_000);
-        node.pass(4000);
+        node.advance(4000);
         node.ackedBy(PEER, 1);
 
         assertThat(writer.received()).isEqualTo("+OK");
@@ -397,14 +397,14 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
         promoteWithPeer();
         ClientUnderTest writer = node.client();
         writer.send("SET a 1");
-        node.settle();
+        node.runUntilIdle();
 
         for (int second = 0; second < 64; second++) {
-            node.pass(1000);
+            node.advance(1000);
             node.busyHeartbeatFrom("cache-1", PEER, "replica");
         }
         assertThat(writer.received()).isEmpty();
-        node.pass(2000);
+        node.advance(2000);
 
         assertThat(writer.received()).startsWith("-NOQUORUM");
     }
@@ -436,7 +436,7 @@ assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
 
     @Test
     void a_busy_member_reports_its_latest_promise_in_heartbeats() {
-        node.order("FENCE set-1 7 me");
+        node.coordinatorCommand("FENCE set-1 7 me");
         node.runLongCommand(700);
 
         assertThat(fromStandby(InternalUser.NODE, "REPLICASET HEARTBEAT set-1 " + PEER + " cache-1 1")

@@ -37,12 +37,12 @@ final class MemberCommandsTest {
         ClientUnderTest killed = node.client();
 
         node.ask("CLIENT KILL TYPE normal");
-        assertThat(killed.isGone()).isTrue();
+        assertThat(killed.isDisconnected()).isTrue();
         ClientUnderTest idle = node.client();
-        node.pass(2500);
+        node.advance(2500);
 
-        assertThat(idle.isGone()).isTrue();
-        assertThat(operator.isGone()).isFalse();
+        assertThat(idle.isDisconnected()).isTrue();
+        assertThat(operator.isDisconnected()).isFalse();
     }
 
     @Test
@@ -55,7 +55,7 @@ final class MemberCommandsTest {
 
         assertThat(remote.send(kill)).isEqualTo(":0");
         assertThat(node.ask(kill)).isEqualTo(":1");
-        assertThat(operator.isGone()).isTrue();
+        assertThat(operator.isDisconnected()).isTrue();
     }
 
     @Test
@@ -71,7 +71,7 @@ final class MemberCommandsTest {
         node.ackedBy(voter, 1);
 
         assertThat(writer.received()).isEqualTo(":1");
-        assertThat(writer.isGone()).isTrue();
+        assertThat(writer.isDisconnected()).isTrue();
     }
 
     @Test
@@ -82,9 +82,9 @@ final class MemberCommandsTest {
 
         assertThat(writer.send("SET key 1")).isEmpty();
         assertThat(operator(node).send("PING")).isEqualTo("+PONG");
-        node.pass(59_000);
+        node.advance(59_000);
         assertThat(writer.received()).isEmpty();
-        node.pass(1100);
+        node.advance(1100);
 
         assertThat(writer.received()).isEqualTo("+OK");
     }
@@ -94,7 +94,7 @@ final class MemberCommandsTest {
         WiredNode node = WiredNode.member(directory, "kv-0");
         node.ask("CLIENT PAUSE 60000 WRITE");
 
-        node.order("FENCE set-1 1 me");
+        node.coordinatorCommand("FENCE set-1 1 me");
 
         assertThat(node.engine.engine.upstreamHoldReason()).isEmpty();
     }
@@ -107,8 +107,8 @@ final class MemberCommandsTest {
             Ascii.bytes("FUNCTION"), Ascii.bytes("RESTORE"), LibrariesPayload.write(List.of(Ascii.bytes(slow)), false)
         };
         EngineUnderTest standalone = new EngineUnderTest();
-        standalone.clock.nanosALook(600_000_000);
-        node.engine.clock.nanosALook(600_000_000);
+        standalone.clock.nanosPerRead(600_000_000);
+        node.engine.clock.nanosPerRead(600_000_000);
 
         assertThat(standalone.client().send(restore)).isEqualTo("+OK");
         assertThat(node.client().send(restore)).contains("timeout");
@@ -162,6 +162,6 @@ final class MemberCommandsTest {
     void debug_reload_is_refused_in_a_transaction() {
         ClientUnderTest client = master("enable-debug-command yes").client();
 
-        assertThat(client.sendTogether("MULTI", "DEBUG RELOAD", "EXEC")).contains("This node belongs to a set");
+        assertThat(client.sendPipeline("MULTI", "DEBUG RELOAD", "EXEC")).contains("This node belongs to a set");
     }
 }

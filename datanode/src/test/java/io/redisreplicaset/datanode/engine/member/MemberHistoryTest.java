@@ -26,7 +26,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void only_a_master_adds_to_the_history() {
+    void only_a_master_appends_to_the_replication_stream() {
         assertThat(history.producesStream()).isFalse();
 
         becomeMaster();
@@ -37,7 +37,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void a_write_is_in_the_history_of_a_master_before_its_turn_has_ended() {
+    void the_offset_of_a_master_includes_a_write_before_the_iteration_ends() {
         becomeMaster();
 
         node.engine.client().send("SET key " + "v".repeat(1000));
@@ -48,7 +48,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void a_replica_hears_which_epoch_is_served() {
+    void a_replica_receives_the_epoch_in_the_handshake() {
         becomeMaster();
 
         assertThat(history.onReplicaHello(hello("set-1"))).isEqualTo("+REPLICASET 2 " + node.nodeId());
@@ -72,7 +72,7 @@ final class MemberHistoryTest {
     }
 
     @Test
-    void nobody_is_greeted_before_the_data_is_loaded() {
+    void a_replica_handshake_is_rejected_while_loading() {
         SetMembership loading = MemberUnderTest.loading().member.history();
 
         assertThat(loading.producesStream()).isFalse();

@@ -11,13 +11,13 @@ final class MemberPeersTest {
 
     private final MemberUnderTest node = new MemberUnderTest();
 
-    private void hear(long promisedEpoch) {
+    private void receiveHeartbeat(long promisedEpoch) {
         HeartbeatAnswer answer = new HeartbeatAnswer(PEER_DISK, "cache-1", promisedEpoch, "joining", 0, 0);
         node.member.peers().answered("cache-1", node.engine.clock.nanos(), answer);
     }
 
     @Test
-    void a_heartbeat_says_who_asks_and_what_it_has_promised() {
+    void a_heartbeat_names_its_sender_and_the_promised_epoch() {
         node.coordinator().send("REPLICASET FENCE set-1 2 me");
         node.disk.run();
 
@@ -29,14 +29,14 @@ final class MemberPeersTest {
         ClientUnderTest watcher = node.coordinator();
         watcher.send("REPLICASET PEERS set-1 cache-1 10.0.0.1 6379");
         watcher.send("REPLICASET WATCH");
-        hear(0);
+        receiveHeartbeat(0);
         node.engine.clock.advanceMillis(1999);
-        node.turn();
+        node.runIteration();
         assertThat(watcher.received()).doesNotContain("\"replicaset\", \"peer\"");
 
         node.engine.clock.advanceMillis(1);
-        node.turn();
-        node.turn();
+        node.runIteration();
+        node.runIteration();
 
         assertThat(watcher.received()).containsOnlyOnce("\"replicaset\", \"peer\"");
     }
@@ -48,7 +48,7 @@ final class MemberPeersTest {
         HeartbeatAnswer ofMaster = new HeartbeatAnswer(PEER_DISK, "cache-1", 1, "master", 1, 0);
         node.member.peers().answered("cache-1", node.engine.clock.nanos(), ofMaster);
         node.engine.clock.advanceMillis(30_000);
-        hear(1);
+        receiveHeartbeat(1);
         coordinator.send("REPLICASET PEERS set-1 cache-1 10.0.0.9 6379");
 
         assertThat(coordinator.send("REPLICASET STATUS"))

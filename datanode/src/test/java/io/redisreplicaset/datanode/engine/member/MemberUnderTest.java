@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.membership.NodeMeta;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ final class MemberUnderTest {
     private static final long SECOND = 1_000_000_000L;
 
     final EngineUnderTest engine = new EngineUnderTest();
-    final DiskInTurns disk = new DiskInTurns();
+    final ManualDiskWorker disk = new ManualDiskWorker();
     final FakeReplication replication = new FakeReplication();
     final List<String> dropped = new ArrayList<>();
     final List<NodeMeta> written = new ArrayList<>();
@@ -29,7 +29,7 @@ final class MemberUnderTest {
     String refusal = "";
 
     /// The error of the last RDB save; empty if it succeeded.
-    String troubleOfSaves = "";
+    String lastSaveError = "";
 
     MemberUnderTest() {
         this(true);
@@ -46,8 +46,8 @@ final class MemberUnderTest {
         var memory = new ReplicaSetMember.MemberDisk(this::store, disk, Runnable::run);
         member.connect(new ReplicaSetMember.Ports(
                 memory, replication, _ -> {}, (_, _, _) -> {}, new ClientsUnderTest(), new SavesUnderTest()));
-        engine.surroundings.isMember = true;
-        engine.surroundings.replicaset = member.control()::run;
+        engine.dependencies.isMember = true;
+        engine.dependencies.replicaset = member.control()::run;
         if (isLoaded) {
             member.boot(Optional.empty(), LoadedHistory.nothing());
             disk.run();
@@ -73,9 +73,9 @@ final class MemberUnderTest {
     }
 
     /// Runs one event-loop iteration.
-    void turn() {
+    void runIteration() {
         member.endOfIteration(engine.clock.nanos());
-        engine.turn();
+        engine.runIteration();
     }
 
     private final class SavesUnderTest implements Saves {
@@ -84,7 +84,7 @@ final class MemberUnderTest {
 
         @Override
         public String lastError() {
-            return troubleOfSaves;
+            return lastSaveError;
         }
 
         @Override
@@ -100,7 +100,7 @@ final class MemberUnderTest {
         }
 
         @Override
-        public void carryClients() {
+        public void handOffToNextMaster() {
             engine.engine.handOffClients();
         }
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redisreplicaset.datanode.engine.VirtualClock;
 import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.NodeMeta;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class MetaWriterTest {
     private static final NodeMeta THIRD = meta('c');
 
     private final VirtualClock clock = new VirtualClock();
-    private final DiskInTurns disk = new DiskInTurns();
+    private final ManualDiskWorker disk = new ManualDiskWorker();
     private final List<NodeMeta> tried = new ArrayList<>();
     private final List<NodeMeta> remembered = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
@@ -83,7 +83,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void a_refusal_is_told_and_tried_again_until_the_disk_takes_it() {
+    void a_failed_write_is_reported_and_retried_until_it_succeeds() {
         refusal = "No space left on device";
         long number = write(FIRST);
         disk.run();
@@ -109,7 +109,7 @@ final class MetaWriterTest {
     }
 
     @Test
-    void whoever_asks_again_after_a_refusal_does_not_wait_for_the_next_try() {
+    void a_new_write_after_a_failure_skips_the_retry_delay() {
         refusal = "Input/output error";
         write(FIRST);
         disk.run();

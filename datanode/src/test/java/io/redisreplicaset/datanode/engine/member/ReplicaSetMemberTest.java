@@ -15,9 +15,9 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_save_that_failed_has_the_disk_tried_although_nobody_asks() {
-        node.troubleOfSaves = "No space left on device";
-        node.turn();
+    void a_failed_save_triggers_a_disk_probe() {
+        node.lastSaveError = "No space left on device";
+        node.runIteration();
 
         assertThat(node.disk.waiting()).isEqualTo(1);
         assertThat(node.coordinator().send("REPLICASET STATUS"))
@@ -29,7 +29,7 @@ final class ReplicaSetMemberTest {
     @Test
     void a_question_for_the_status_writes_nothing() {
         long before = idleNanos();
-        node.troubleOfSaves = "No space left on device";
+        node.lastSaveError = "No space left on device";
 
         assertThat(node.coordinator().send("REPLICASET STATUS")).contains("No space left on device");
 
@@ -37,12 +37,12 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_promise_is_told_when_the_disk_has_it() {
+    void a_promise_is_confirmed_once_it_is_on_disk() {
         ClientUnderTest coordinator = node.coordinator();
 
         assertThat(coordinator.send("REPLICASET FENCE set-1 2 me")).isEmpty();
         node.disk.run();
-        node.turn();
+        node.runIteration();
 
         assertThat(coordinator.received()).contains("\"promisedEpoch\", :2, \"promisedTo\", \"me\"");
     }
@@ -54,21 +54,21 @@ final class ReplicaSetMemberTest {
 
         coordinator.send("REPLICASET FENCE set-1 2 me");
         node.disk.run();
-        node.turn();
+        node.runIteration();
 
         assertThat(coordinator.received())
                 .isEqualTo("-DISKERROR Nothing was promised, node.meta could not be written: Read-only file system");
     }
 
     @Test
-    void a_promise_is_not_told_where_somebody_else_was_promised_more_meanwhile() {
+    void a_promise_superseded_by_a_later_epoch_is_not_confirmed() {
         ClientUnderTest first = node.coordinator();
         ClientUnderTest second = node.coordinator();
 
         first.send("REPLICASET FENCE set-1 2 first");
         second.send("REPLICASET FENCE set-1 3 second");
         node.disk.run();
-        node.turn();
+        node.runIteration();
 
         assertThat(first.received()).isEqualTo("-STALEEPOCH promised 3 to second");
         assertThat(second.received()).contains("\"promisedEpoch\", :3, \"promisedTo\", \"second\"");
@@ -79,7 +79,7 @@ final class ReplicaSetMemberTest {
         node.engine.client().send("CONFIG SET busy-reply-threshold 100");
         ClientUnderTest coordinator = node.coordinator();
         List<String> answers = new ArrayList<>();
-        node.engine.clock.nanosALook(1_000_000);
+        node.engine.clock.nanosPerRead(1_000_000);
         node.engine.engine.onScriptYield(() -> {
             if (answers.isEmpty()) {
                 answers.add(coordinator.send("REPLICASET FOLLOW set-1 2 10.0.0.1 6379"));
@@ -89,7 +89,7 @@ final class ReplicaSetMemberTest {
         });
 
         node.engine.client().send("EVAL", "redis.call('SET','a',1) for i=1,1000000 do end", "0");
-        node.turn();
+        node.runIteration();
 
         assertThat(answers.subList(0, 2)).allMatch(answer -> answer.startsWith("-BUSY "));
         assertThat(answers.get(2)).isEmpty();
@@ -97,26 +97,26 @@ final class ReplicaSetMemberTest {
     }
 
     @Test
-    void a_master_that_is_fenced_in_the_middle_of_changes_tells_that_it_holds_them() {
+    void a_master_fenced_during_a_script_reports_an_offset_that_includes_its_writes() {
         node.engine.client().send("CONFIG SET busy-reply-threshold 100");
         ClientUnderTest coordinator = node.coordinator();
         coordinator.send("REPLICASET FENCE set-1 1 me");
         node.disk.run();
-        node.turn();
+        node.runIteration();
         coordinator.send("REPLICASET PROMOTE set-1 1 me 1 " + node.nodeId());
-        node.engine.clock.nanosALook(1_000_000);
+        node.engine.clock.nanosPerRead(1_000_000);
         node.engine.engine.onScriptYield(() -> {
-            if (!node.engine.surroundings.isReplica) {
+            if (!node.engine.dependencies.isReplica) {
                 coordinator.send("REPLICASET FENCE set-1 2 me");
-                node.engine.surroundings.isReplica = true;
+                node.engine.dependencies.isReplica = true;
             }
         });
 
         node.engine.client().send("EVAL", "redis.call('SET','a',1) for i=1,1000000 do end", "0");
-        node.turn();
-        node.turn();
+        node.runIteration();
+        node.runIteration();
 
-        assertThat(node.engine.history()).endsWith("SET a 1");
+        assertThat(node.engine.takePropagated()).endsWith("SET a 1");
         assertThat(node.member.status().orElseThrow().offset())
                 .isEqualTo(node.engine.core.writePath().stream().offset());
     }

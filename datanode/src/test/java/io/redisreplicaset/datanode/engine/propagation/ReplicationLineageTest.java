@@ -58,7 +58,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_forgotten_history_can_be_resumed_by_nobody() {
+    void a_discarded_replication_id_cannot_be_resumed() {
         lineage.keep();
         ReplicationId kept = lineage.history().id();
         lineage.forget();
@@ -68,7 +68,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_copy_stands_where_its_upstream_says() {
+    void a_full_sync_adopts_the_offset_of_the_upstream() {
         lineage.replacedBy(THEIRS, 1000, 3);
         assertThat(lineage.offset()).isEqualTo(1000);
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Continue(THEIRS, 1001));
@@ -82,7 +82,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_copy_that_is_promoted_before_its_link_was_up_counts_its_writes() {
+    void a_replica_promoted_before_its_link_was_up_counts_its_writes() {
         lineage.loaded(new ReplicationPosition(THEIRS, 1000, 0), false);
         lineage.promoted();
         Optional<ReplicationPosition> before = lineage.position();
@@ -94,7 +94,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_promoted_copy_goes_on_under_a_new_id_and_serves_its_siblings() {
+    void a_promoted_replica_gets_a_new_id_and_serves_its_siblings() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.promoted();
         assertThat(lineage.history().id2()).contains(THEIRS);
@@ -121,7 +121,7 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void a_loaded_copy_goes_on_where_the_snapshot_stood() {
+    void a_restarted_replica_resumes_at_the_offset_of_its_snapshot() {
         lineage.loaded(new ReplicationPosition(THEIRS, 77, 9), false);
         lineage.demoted();
         assertThat(lineage.upstreamDatabase()).isEqualTo(9);
@@ -137,14 +137,14 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void an_upstream_that_was_promoted_gives_the_history_another_name() {
+    void a_promoted_upstream_changes_the_replication_id() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.continuedUnder(OTHER);
         assertThat(lineage.history()).isEqualTo(new ReplicationHistory(OTHER, Optional.of(THEIRS), 1001));
     }
 
     @Test
-    void whoever_joins_the_stream_of_a_master_is_told_the_database() {
+    void a_replica_that_attaches_to_a_master_receives_a_select() {
         lineage.keep();
         write(5);
         long before = lineage.offset();
@@ -157,14 +157,14 @@ final class ReplicationLineageTest {
     }
 
     @Test
-    void whoever_joins_the_stream_of_a_replica_changes_nothing_in_it() {
+    void attaching_to_a_replica_does_not_change_its_stream() {
         lineage.replacedBy(THEIRS, 1000, 3);
         lineage.streamIsJoined();
         assertThat(lineage.position()).contains(new ReplicationPosition(THEIRS, 1000, 3));
     }
 
     @Test
-    void data_that_was_lost_in_the_middle_of_a_load_has_no_place_in_any_history() {
+    void data_lost_during_a_load_has_no_replication_position() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.forget();
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Full());

@@ -48,7 +48,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void says_nothing_where_nothing_was_said() {
+    void does_not_hold_an_empty_reply() {
         on();
         gate.pass(client, new RespWriter(), true, 100, 0);
 
@@ -56,7 +56,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void holds_what_tells_of_data_until_a_quorum_has_it() {
+    void holds_a_reply_that_depends_on_data_until_a_quorum_has_it() {
         on();
         pass(client, "a", true, 100, 0);
         assertThat(sent(connection)).isEmpty();
@@ -80,7 +80,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void lets_pass_what_tells_of_no_data() {
+    void sends_a_reply_that_depends_on_no_data() {
         on();
 
         pass(client, "PONG", false, 100, 0);
@@ -156,7 +156,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void releases_in_the_order_of_the_history() {
+    void releases_in_offset_order() {
         on();
         pass(client, "a", true, 100, 0);
         pass(other, "b", true, 110, 0);
@@ -209,7 +209,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void tells_a_client_that_has_waited_too_long_that_nobody_knows() {
+    void reports_an_unknown_outcome_after_the_timeout() {
         on();
         pass(client, "a", true, 100, 0);
         pass(client, "b", true, 110, 500 * MILLI);
@@ -257,7 +257,7 @@ final class ReplyGateTest {
     }
 
     @Test
-    void drops_replies_with_their_connections_when_nobody_can_say_any_more() {
+    void dropping_all_held_replies_closes_their_connections() {
         on();
         pass(client, "a", true, 100, 0);
         pass(other, "b", true, 110, 0);

@@ -13,14 +13,14 @@ import java.util.List;
 public final class FakeUpstream implements UpstreamConnection {
     private final String address;
     private final Listener listener;
-    private final Runnable settle;
+    private final Runnable runEventLoop;
     private final FakeConnection wire;
     private boolean isOver;
 
-    FakeUpstream(String address, Listener listener, Runnable settle) {
+    FakeUpstream(String address, Listener listener, Runnable runEventLoop) {
         this.address = address;
         this.listener = listener;
-        this.settle = settle;
+        this.runEventLoop = runEventLoop;
         this.wire = new FakeConnection(address);
     }
 
@@ -34,7 +34,7 @@ public final class FakeUpstream implements UpstreamConnection {
     // ------------------------------------------------------------------ actions of the upstream
 
     public void opens() {
-        tell(listener::opened);
+        dispatch(listener::opened);
     }
 
     public void isUnreachable() {
@@ -48,7 +48,7 @@ public final class FakeUpstream implements UpstreamConnection {
     public void sends(String bytes) {
         // Pad both ends, because a real socket delivers a slice of a larger buffer.
         byte[] buffer = ("??" + bytes + "??").getBytes(ISO_8859_1);
-        tell(() -> listener.received(buffer, 2, buffer.length - 2));
+        dispatch(() -> listener.received(buffer, 2, buffer.length - 2));
     }
 
     /// Delivers bytes in the middle of an event-loop iteration, without running the event loop afterwards.
@@ -56,7 +56,7 @@ public final class FakeUpstream implements UpstreamConnection {
         listener.received(bytes.getBytes(ISO_8859_1), 0, bytes.length());
     }
 
-    public void says(String... lines) {
+    public void sendsLines(String... lines) {
         sends(String.join("\r\n", lines) + "\r\n");
     }
 
@@ -70,31 +70,31 @@ public final class FakeUpstream implements UpstreamConnection {
     /// Opens the connection and accepts every handshake command up to the sync request.
     ///
     /// @return the sync request
-    public String shakesHands() {
+    public String completesHandshake() {
         opens();
-        assertThat(heard()).containsExactly("PING");
-        says("+PONG");
-        heard().forEach(_ -> says("+OK"));
-        return String.join("\n", heard());
+        assertThat(takeRequests()).containsExactly("PING");
+        sendsLines("+PONG");
+        takeRequests().forEach(_ -> sendsLines("+OK"));
+        return String.join("\n", takeRequests());
     }
 
     /// Replies to PSYNC with a full sync whose snapshot has one key.
-    public void givesCopy(String id, long offset, String key) {
+    public void sendsFullSync(String id, long offset, String key) {
         String snapshot = snapshotWith(key);
         sends("+FULLRESYNC " + id + " " + offset + "\r\n$" + snapshot.length() + "\r\n" + snapshot);
     }
 
     private void ends(Runnable event) {
-        tell(() -> {
+        dispatch(() -> {
             isOver = true;
             event.run();
         });
     }
 
-    private void tell(Runnable event) {
+    private void dispatch(Runnable event) {
         assertThat(isOver).as("the connection to %s is over", address).isFalse();
         event.run();
-        settle.run();
+        runEventLoop.run();
     }
 
     void noticeClosed() {
@@ -107,7 +107,7 @@ public final class FakeUpstream implements UpstreamConnection {
     // ------------------------------------------------------------------ observations of the node
 
     /// Returns the requests that the node has sent since the last call, formatted by [RequestText].
-    public List<String> heard() {
+    public List<String> takeRequests() {
         return RequestText.lines(wire.takeSent());
     }
 

@@ -6,16 +6,16 @@ import java.util.List;
 /// An in-memory connector: the test drives the upstream side of each connection.
 public final class FakeUpstreams implements UpstreamConnection.Connector {
     private final List<FakeUpstream> attempts = new ArrayList<>();
-    private final Runnable settle;
+    private final Runnable runEventLoop;
 
-    /// @param settle runs the node's event loop after each action of an upstream
-    public FakeUpstreams(Runnable settle) {
-        this.settle = settle;
+    /// @param runEventLoop runs the node's event loop after each action of an upstream
+    public FakeUpstreams(Runnable runEventLoop) {
+        this.runEventLoop = runEventLoop;
     }
 
     @Override
     public UpstreamConnection connect(String host, int port, UpstreamConnection.Listener listener) {
-        attempts.add(new FakeUpstream(host + ":" + port, listener, settle));
+        attempts.add(new FakeUpstream(host + ":" + port, listener, runEventLoop));
         return last();
     }
 

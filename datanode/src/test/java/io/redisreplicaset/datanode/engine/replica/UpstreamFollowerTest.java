@@ -20,7 +20,7 @@ final class UpstreamFollowerTest {
     private final WiredNode node;
 
     UpstreamFollowerTest(@TempDir Path directory) {
-        node = WiredNode.alone(directory, "port 7001", "repl-timeout 10");
+        node = WiredNode.standalone(directory, "port 7001", "repl-timeout 10");
     }
 
     private FakeUpstream follow() {
@@ -31,9 +31,9 @@ final class UpstreamFollowerTest {
     /// Completes a full sync: the node holds the key `k` at replication ID [#ID], offset 100.
     private FakeUpstream synced() {
         FakeUpstream upstream = follow();
-        upstream.shakesHands();
-        upstream.givesCopy(ID, 100, "k");
-        assertThat(upstream.heard()).containsExactly("REPLCONF ACK 100");
+        upstream.completesHandshake();
+        upstream.sendsFullSync(ID, 100, "k");
+        assertThat(upstream.takeRequests()).containsExactly("REPLCONF ACK 100");
         return upstream;
     }
 
@@ -51,30 +51,30 @@ final class UpstreamFollowerTest {
 
         upstream.opens();
         assertThat(upstream.remoteAddress()).isEqualTo("10.0.0.2:6379");
-        assertThat(upstream.heard()).containsExactly("PING");
-        upstream.says("-NOAUTH Authentication required.", "+OK", "+OK", "+OK");
-        assertThat(upstream.heard())
+        assertThat(upstream.takeRequests()).containsExactly("PING");
+        upstream.sendsLines("-NOAUTH Authentication required.", "+OK", "+OK", "+OK");
+        assertThat(upstream.takeRequests())
                 .containsExactly(
                         "AUTH copier secret",
                         "REPLCONF listening-port 7001",
                         "REPLCONF ip-address cache.example",
                         "REPLCONF capa eof capa psync2 capa hash-field-expiry");
-        upstream.says("+OK");
+        upstream.sendsLines("+OK");
 
-        assertThat(upstream.heard()).containsExactly("PSYNC ? -1");
+        assertThat(upstream.takeRequests()).containsExactly("PSYNC ? -1");
     }
 
     @Test
-    void an_upstream_that_can_not_be_reached_is_tried_again_after_longer_and_longer_pauses() {
+    void an_upstream_that_can_not_be_reached_is_retried_with_backoff() {
         follow();
 
         for (long pauseMillis : List.of(100L, 200L, 400L, 800L, 1000L, 1000L)) {
             FakeUpstream attempt = node.upstreams.last();
             attempt.isUnreachable();
-            node.pass(pauseMillis - 1);
+            node.advance(pauseMillis - 1);
             assertThat(node.upstreams.last()).isSameAs(attempt);
             assertThat(node.engine.engine.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
-            node.pass(1);
+            node.advance(1);
             assertThat(node.upstreams.last()).isNotSameAs(attempt);
         }
     }
@@ -85,36 +85,36 @@ final class UpstreamFollowerTest {
         first.opens();
         first.sends("-ERR half");
         first.closes();
-        node.pass(100);
+        node.advance(100);
 
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC ? -1");
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC ? -1");
     }
 
     @Test
     void an_upstream_that_knows_no_psync_is_asked_by_sync_and_never_acked() {
         FakeUpstream upstream = follow();
-        upstream.shakesHands();
+        upstream.completesHandshake();
         String snapshot = FakeUpstream.snapshotWith("k");
 
-        upstream.says("-ERR unknown command 'PSYNC'");
+        upstream.sendsLines("-ERR unknown command 'PSYNC'");
         upstream.sends("$" + snapshot.length() + "\r\n" + snapshot);
         upstream.streams("SET n 1", "REPLCONF GETACK *");
-        node.pass(3000);
+        node.advance(3000);
 
-        assertThat(upstream.heard()).containsExactly("SYNC");
+        assertThat(upstream.takeRequests()).containsExactly("SYNC");
         assertThat(node.ask("MGET k n")).isEqualTo("[\"copied\", \"1\"]");
-        assertThat(cut(upstream).shakesHands()).isEqualTo("PSYNC ? -1");
+        assertThat(cut(upstream).completesHandshake()).isEqualTo("PSYNC ? -1");
     }
 
     // ------------------------------------------------------------------ a full sync
 
     @ParameterizedTest
     @ValueSource(strings = {"disabled", "swapdb"})
-    void a_copy_replaces_the_data_and_the_stream_in_the_same_packet_is_applied_behind_it(String disklessLoad) {
+    void a_full_sync_replaces_the_data_and_the_stream_in_the_same_packet_is_applied_behind_it(String disklessLoad) {
         node.ask("CONFIG SET repl-diskless-load " + disklessLoad);
         node.ask("SET old 1");
         FakeUpstream upstream = follow();
-        upstream.shakesHands();
+        upstream.completesHandshake();
         String snapshot = FakeUpstream.snapshotWith("k");
         String stream = RequestText.wire("APPEND k +");
 
@@ -127,63 +127,63 @@ final class UpstreamFollowerTest {
     }
 
     @Test
-    void a_sync_may_arrive_byte_by_byte_with_signs_of_life_and_an_end_mark() {
+    void a_sync_may_arrive_byte_by_byte_with_keepalives_and_an_end_mark() {
         FakeUpstream upstream = follow();
-        upstream.shakesHands();
+        upstream.completesHandshake();
         String mark = "e".repeat(40);
         String sync = "\n+FULLRESYNC " + ID + " 100\r\n\n$EOF:" + mark + "\r\n" + FakeUpstream.snapshotWith("k") + mark;
 
         (sync + RequestText.wire("SET n 1")).chars().forEach(each -> upstream.sends(Character.toString(each)));
 
-        assertThat(upstream.heard()).containsExactly("REPLCONF ACK 100");
+        assertThat(upstream.takeRequests()).containsExactly("REPLCONF ACK 100");
         assertThat(node.ask("MGET k n")).isEqualTo("[\"copied\", \"1\"]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"disabled", "swapdb"})
-    void a_copy_that_breaks_off_leaves_the_data_and_their_history(String disklessLoad) {
+    void an_interrupted_full_sync_keeps_the_data_and_the_replication_offset(String disklessLoad) {
         node.ask("CONFIG SET repl-diskless-load " + disklessLoad);
         FakeUpstream upstream = cut(synced());
-        upstream.shakesHands();
+        upstream.completesHandshake();
         String snapshot = FakeUpstream.snapshotWith("new");
 
         upstream.sends("+FULLRESYNC " + OTHER_ID + " 7\r\n$" + (snapshot.length() + 1) + "\r\n" + snapshot);
         upstream.closes();
-        node.pass(100);
+        node.advance(100);
 
         assertThat(node.ask("MGET k new")).isEqualTo("[\"copied\", nil]");
         FakeUpstream again = node.upstreams.last();
-        assertThat(again.shakesHands()).isEqualTo("REPLCONF version 9.0.0");
-        again.says("-ERR Unrecognized REPLCONF option: version");
-        assertThat(again.heard()).containsExactly("PSYNC " + ID + " 101");
+        assertThat(again.completesHandshake()).isEqualTo("REPLCONF version 9.0.0");
+        again.sendsLines("-ERR Unrecognized REPLCONF option: version");
+        assertThat(again.takeRequests()).containsExactly("PSYNC " + ID + " 101");
     }
 
     @Test
-    void a_damaged_copy_is_not_acked_and_does_not_replace_the_data_that_it_was_loaded_beside() {
+    void a_corrupt_snapshot_is_not_acked_and_does_not_replace_the_data_that_it_was_loaded_beside() {
         node.ask("CONFIG SET repl-diskless-load swapdb");
         FakeUpstream upstream = cut(synced());
-        upstream.shakesHands();
+        upstream.completesHandshake();
         String damaged = FakeUpstream.snapshotWith("new").replace("copied", "coPied");
 
         upstream.sends("+FULLRESYNC " + OTHER_ID + " 7\r\n$" + damaged.length() + "\r\n" + damaged);
 
         assertThat(upstream.isOver()).isTrue();
-        assertThat(upstream.heard()).isEmpty();
+        assertThat(upstream.takeRequests()).isEmpty();
         assertThat(node.ask("MGET k new")).isEqualTo("[\"copied\", nil]");
     }
 
     @Test
-    void a_slow_copy_gets_signs_of_life_and_is_given_up_only_when_nothing_comes() {
+    void a_slow_full_sync_gets_keepalives_and_is_given_up_only_when_nothing_comes() {
         FakeUpstream upstream = follow();
-        upstream.shakesHands();
+        upstream.completesHandshake();
         upstream.sends("+FULLRESYNC " + ID + " 100\r\n$200\r\nRED");
 
-        node.pass(9000);
+        node.advance(9000);
         upstream.sends("IS");
-        node.pass(9000);
-        assertThat(upstream.heard()).hasSize(18).containsOnly("");
+        node.advance(9000);
+        assertThat(upstream.takeRequests()).hasSize(18).containsOnly("");
         assertThat(node.info("master_sync_left_bytes")).isEqualTo("195");
-        node.pass(1100);
+        node.advance(1100);
 
         assertThat(upstream.isOver()).isTrue();
         assertThat(node.info("master_sync_in_progress")).isEqualTo("0");
@@ -196,12 +196,12 @@ final class UpstreamFollowerTest {
         FakeUpstream upstream = synced();
 
         long offset = 100 + upstream.streams("SET n 1");
-        assertThat(upstream.heard()).isEmpty();
-        node.pass(1000);
-        assertThat(upstream.heard()).containsExactly("REPLCONF ACK " + offset);
+        assertThat(upstream.takeRequests()).isEmpty();
+        node.advance(1000);
+        assertThat(upstream.takeRequests()).containsExactly("REPLCONF ACK " + offset);
         offset += upstream.streams("SET n 2", "REPLCONF GETACK *");
 
-        assertThat(upstream.heard()).containsExactly("REPLCONF ACK " + offset);
+        assertThat(upstream.takeRequests()).containsExactly("REPLCONF ACK " + offset);
     }
 
     @Test
@@ -211,51 +211,51 @@ final class UpstreamFollowerTest {
         first.sends(RequestText.wire("INCR n").substring(0, 12));
 
         FakeUpstream second = cut(first);
-        assertThat(second.shakesHands()).isEqualTo("PSYNC " + ID + " " + (offset + 1));
+        assertThat(second.completesHandshake()).isEqualTo("PSYNC " + ID + " " + (offset + 1));
         second.sends("+CONTINUE " + ID + "\r\n" + RequestText.wire("INCR n"));
 
-        assertThat(node.client().sendTogether("SELECT 3", "GET n")).isEqualTo("+OK\n\"2\"");
+        assertThat(node.client().sendPipeline("SELECT 3", "GET n")).isEqualTo("+OK\n\"2\"");
     }
 
     @Test
     void a_transaction_that_is_cut_in_the_middle_is_neither_applied_nor_counted() {
         FakeUpstream upstream = synced();
         upstream.streams("MULTI", "SET n 1");
-        node.pass(1000);
+        node.advance(1000);
 
-        assertThat(upstream.heard()).containsExactly("REPLCONF ACK 100");
-        assertThat(cut(upstream).shakesHands()).isEqualTo("PSYNC " + ID + " 101");
+        assertThat(upstream.takeRequests()).containsExactly("REPLCONF ACK 100");
+        assertThat(cut(upstream).completesHandshake()).isEqualTo("PSYNC " + ID + " 101");
         assertThat(node.ask("GET n")).isEqualTo("nil");
     }
 
     @Test
-    void a_history_that_goes_on_under_another_id_keeps_the_first_as_its_second_and_replicas_learn_that() {
+    void continue_with_a_new_id_keeps_the_old_one_as_replid2_and_disconnects_replicas() {
         FakeUpstream first = synced();
         FakeReplica replica = FakeReplica.online(node, 7002);
         FakeUpstream second = cut(first);
-        second.shakesHands();
-        assertThat(replica.client.isGone()).isFalse();
+        second.completesHandshake();
+        assertThat(replica.client.isDisconnected()).isFalse();
 
-        second.says("+CONTINUE " + OTHER_ID);
+        second.sendsLines("+CONTINUE " + OTHER_ID);
 
         assertThat(node.replicationId()).isEqualTo(OTHER_ID);
         assertThat(node.info("master_replid2")).isEqualTo(ID);
         assertThat(node.info("second_repl_offset")).isEqualTo("101");
-        assertThat(replica.client.isGone()).isTrue();
+        assertThat(replica.client.isDisconnected()).isTrue();
     }
 
     @Test
     void an_upstream_that_falls_silent_is_left_after_the_timeout_and_asked_again_at_once() {
         FakeUpstream upstream = synced();
-        node.pass(9000);
+        node.advance(9000);
         long offset = 100 + upstream.streams("PING");
 
-        node.pass(10_000);
+        node.advance(10_000);
         assertThat(upstream.isOver()).isFalse();
-        node.pass(100);
+        node.advance(100);
 
         assertThat(upstream.isOver()).isTrue();
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " " + (offset + 1));
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC " + ID + " " + (offset + 1));
     }
 
     @Test
@@ -264,10 +264,10 @@ final class UpstreamFollowerTest {
         node.ask("CLIENT PAUSE 15000 WRITE");
 
         upstream.streams("SET n 1");
-        node.pass(14_000);
+        node.advance(14_000);
         assertThat(upstream.isRead()).isFalse();
         assertThat(node.ask("GET n")).isEqualTo("nil");
-        node.pass(1100);
+        node.advance(1100);
 
         assertThat(upstream.isOver()).isFalse();
         assertThat(upstream.isRead()).isTrue();
@@ -280,11 +280,11 @@ final class UpstreamFollowerTest {
         String whole = RequestText.wire("INCR n");
 
         upstream.sends(whole + "*2\r\n:broken\r\n" + whole);
-        node.pass(100);
+        node.advance(100);
 
         assertThat(upstream.isOver()).isTrue();
         assertThat(node.ask("GET n")).isEqualTo("\"1\"");
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " " + (101 + whole.length()));
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC " + ID + " " + (101 + whole.length()));
     }
 
     @Test
@@ -294,7 +294,7 @@ final class UpstreamFollowerTest {
         assertThat(node.ask("CLIENT KILL TYPE master")).isEqualTo(":1");
 
         assertThat(upstream.isOver()).isTrue();
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " 101");
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC " + ID + " 101");
     }
 
     @Test
@@ -304,11 +304,11 @@ final class UpstreamFollowerTest {
         first.streams("SET n 1");
 
         node.ask("REPLICAOF 10.0.0.3 6379");
-        node.pass(1000);
+        node.advance(1000);
 
         assertThat(first.isOver()).isTrue();
         assertThat(node.upstreams.last().remoteAddress()).isEqualTo("10.0.0.3:6379");
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " 101");
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC " + ID + " 101");
         assertThat(node.ask("GET n")).isEqualTo("nil");
     }
 }

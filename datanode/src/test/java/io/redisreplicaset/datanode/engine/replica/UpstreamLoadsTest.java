@@ -38,7 +38,7 @@ final class UpstreamLoadsTest {
     private final SnapshotFixture node = new SnapshotFixture();
     private final SnapshotFixture master = new SnapshotFixture();
     private boolean othersCountOnData = true;
-    private boolean hasGivenUp;
+    private boolean hasDiscardedData;
     private boolean isMember = true;
 
     private UpstreamLoad load = load(new SnapshotsOnDisk(node, directory));
@@ -58,7 +58,7 @@ final class UpstreamLoadsTest {
 
             @Override
             public void onDataDiscarded() {
-                hasGivenUp = true;
+                hasDiscardedData = true;
             }
         };
         ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
@@ -77,7 +77,7 @@ final class UpstreamLoadsTest {
     }
 
     /// Returns an RDB snapshot of the master's data whose `used-mem` aux field is `memoryBytes`.
-    private byte[] copy(long memoryBytes) {
+    private byte[] masterSnapshot(long memoryBytes) {
         RdbWriter writer = new RdbWriter(true, true);
         writer.begin();
         writer.aux("used-mem", Long.toString(memoryBytes));
@@ -96,125 +96,125 @@ final class UpstreamLoadsTest {
                 != null;
     }
 
-    private Progress toTheEnd() {
+    private Progress finishLoad() {
         Progress progress = load.arrived();
         for (int i = 0; i < 100 && progress == Progress.BUSY; i++) {
-            disk.turns(1);
+            disk.runIterations(1);
             progress = load.runSlice();
         }
         return progress;
     }
 
     @Test
-    void data_that_others_count_on_stays_beside_the_copy_until_that_is_whole() {
-        byte[] copy = copy(100_000_000);
-        load.take(copy, 0, copy.length - 1);
+    void data_that_must_be_kept_stays_until_the_snapshot_is_fully_loaded() {
+        byte[] masterSnapshot = masterSnapshot(100_000_000);
+        load.take(masterSnapshot, 0, masterSnapshot.length - 1);
         for (int i = 0; i < 10; i++) {
             load.runSlice();
         }
         assertThat(hasOldData()).isTrue();
         assertThat(node.core.dataset().state().isLoading()).isFalse();
 
-        load.take(copy, copy.length - 1, 1);
+        load.take(masterSnapshot, masterSnapshot.length - 1, 1);
 
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.digest()).isEqualTo(master.digest());
-        assertThat(hasGivenUp).isFalse();
+        assertThat(hasDiscardedData).isFalse();
     }
 
     @Test
-    void without_room_for_both_the_copy_is_on_disk_before_the_data_goes() {
-        byte[] copy = copy(210_000_000);
-        load.take(copy, 0, copy.length);
+    void without_memory_for_both_the_snapshot_is_on_disk_before_the_data_goes() {
+        byte[] masterSnapshot = masterSnapshot(210_000_000);
+        load.take(masterSnapshot, 0, masterSnapshot.length);
         assertThat(load.arrived()).isEqualTo(Progress.BUSY);
         load.runSlice();
         assertThat(hasOldData()).isTrue();
 
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.digest()).isEqualTo(master.digest());
-        assertThat(hasGivenUp).isFalse();
+        assertThat(hasDiscardedData).isFalse();
     }
 
     @Test
-    void data_that_nobody_counts_on_goes_first() {
+    void data_that_need_not_be_kept_is_dropped_first() {
         othersCountOnData = false;
-        byte[] copy = copy(100_000_000);
-        load.take(copy, 0, copy.length / 2);
+        byte[] masterSnapshot = masterSnapshot(100_000_000);
+        load.take(masterSnapshot, 0, masterSnapshot.length / 2);
         assertThat(hasOldData()).isFalse();
-        assertThat(hasGivenUp).isTrue();
+        assertThat(hasDiscardedData).isTrue();
 
-        load.take(copy, copy.length / 2, copy.length - copy.length / 2);
+        load.take(masterSnapshot, masterSnapshot.length / 2, masterSnapshot.length - masterSnapshot.length / 2);
 
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.digest()).isEqualTo(master.digest());
     }
 
     @Test
-    void who_still_reads_the_old_data_does_not_keep_its_memory() {
+    void a_snapshot_of_the_old_data_does_not_keep_its_memory() {
         othersCountOnData = false;
         Memory memory = node.core.dataset().keyspace().memory();
         SnapshotView view = memory.beginSnapshot(Long.MAX_VALUE);
-        byte[] copy = copy(100_000_000);
-        load.take(copy, 0, copy.length);
+        byte[] masterSnapshot = masterSnapshot(100_000_000);
+        load.take(masterSnapshot, 0, masterSnapshot.length);
         assertThat(memory.hasSnapshot()).isFalse();
         assertThatThrownBy(() -> view.getInt(Memory.ROOTS)).isInstanceOf(SnapshotEndedException.class);
 
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.core.dataset().keyspace().hasPendingLazyFree()).isFalse();
     }
 
     @Test
-    void a_copy_that_does_not_fit_is_refused_in_a_sentence_and_costs_nothing() {
+    void a_snapshot_that_does_not_fit_is_refused_in_a_sentence_and_costs_nothing() {
         othersCountOnData = false;
-        byte[] copy = copy(300_000_000);
-        assertThat(load.take(copy, 0, copy.length)).isEqualTo(Progress.FAILED);
+        byte[] masterSnapshot = masterSnapshot(300_000_000);
+        assertThat(load.take(masterSnapshot, 0, masterSnapshot.length)).isEqualTo(Progress.FAILED);
         assertThat(load.failure())
                 .isEqualTo("the data needs about 286.1 MB, and this node has 256.0 MB for it. Raise the"
                         + " memory limit (spec.resources.limits.memory in Kubernetes) to at least 504Mi");
         assertThat(hasOldData()).isTrue();
-        assertThat(hasGivenUp).isFalse();
+        assertThat(hasDiscardedData).isFalse();
     }
 
     @Test
-    void the_way_is_chosen_as_soon_as_the_first_database_comes() {
+    void the_load_mode_is_chosen_as_soon_as_the_first_database_comes() {
         othersCountOnData = false;
-        byte[] copy = copy(100_000_000);
+        byte[] masterSnapshot = masterSnapshot(100_000_000);
         int at = 0;
         while (hasOldData()) {
-            assertThat(load.take(copy, at++, 1)).isEqualTo(Progress.HUNGRY);
+            assertThat(load.take(masterSnapshot, at++, 1)).isEqualTo(Progress.HUNGRY);
         }
         assertThat(at).isBetween(50, 150);
-        load.take(copy, at, copy.length - at);
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        load.take(masterSnapshot, at, masterSnapshot.length - at);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.digest()).isEqualTo(master.digest());
     }
 
-    private void copyAsReplicaOfNoSet() {
+    private void syncAsStandaloneReplica() {
         isMember = false;
         load = load(disk);
-        byte[] copy = copy(1);
-        load.take(copy, 0, copy.length);
-        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        byte[] masterSnapshot = masterSnapshot(1);
+        load.take(masterSnapshot, 0, masterSnapshot.length);
+        assertThat(finishLoad()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     @Test
-    void a_replica_of_no_set_keeps_the_copy_as_its_own_snapshot() throws IOException {
-        copyAsReplicaOfNoSet();
+    void a_standalone_replica_keeps_the_received_snapshot_on_disk() throws IOException {
+        syncAsStandaloneReplica();
 
         assertThat(disk.loaded()).isEqualTo(master.digest());
         assertThat(disk.temporaries()).isEmpty();
     }
 
     @Test
-    void a_copy_that_can_not_be_kept_is_served_all_the_same() throws IOException {
+    void a_snapshot_that_can_not_be_kept_is_served_all_the_same() throws IOException {
         Files.createDirectory(disk.file());
 
-        copyAsReplicaOfNoSet();
+        syncAsStandaloneReplica();
 
         assertThat(node.digest()).isEqualTo(master.digest());
         assertThat(node.logged).anyMatch(line -> line.contains("not kept on disk"));
-        disk.turns(1);
+        disk.runIterations(1);
         assertThat(disk.temporaries()).isEmpty();
     }
 
@@ -223,7 +223,7 @@ final class UpstreamLoadsTest {
         node.settings.set(Directives.SAVE, List.of());
         node.settings.set(Directives.RDB_DELETE_SYNC_FILES, true);
 
-        copyAsReplicaOfNoSet();
+        syncAsStandaloneReplica();
 
         assertThat(directory).isEmptyDirectory();
     }
@@ -231,10 +231,10 @@ final class UpstreamLoadsTest {
     private void beginToLoadFromFile() {
         isMember = false;
         load = load(disk);
-        byte[] copy = copy(1);
-        load.take(copy, 0, copy.length);
+        byte[] masterSnapshot = masterSnapshot(1);
+        load.take(masterSnapshot, 0, masterSnapshot.length);
         load.arrived();
-        disk.turns(1);
+        disk.runIterations(1);
         load.runSlice();
         assertThat(node.core.dataset().state().isLoading()).isTrue();
     }
@@ -245,7 +245,7 @@ final class UpstreamLoadsTest {
 
         do {
             assertThat(node.core.dataset().loadProgress().isBrief()).isTrue();
-            disk.turns(1);
+            disk.runIterations(1);
         } while (load.runSlice() == Progress.BUSY);
 
         assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
@@ -253,7 +253,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void nobody_waits_long_for_a_disk_that_stands_still() {
+    void clients_do_not_wait_long_for_a_stalled_disk() {
         beginToLoadFromFile();
 
         node.clock.advanceNanos(2_000_000_000L);
@@ -263,7 +263,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void nobody_waits_for_a_load_that_was_given_up() {
+    void clients_do_not_wait_for_a_cancelled_load() {
         beginToLoadFromFile();
 
         load.cancel();
@@ -272,7 +272,7 @@ final class UpstreamLoadsTest {
     }
 
     @Test
-    void nobody_waits_for_a_large_file() {
+    void clients_do_not_wait_for_a_large_file() {
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 1024L);
 
         beginToLoadFromFile();
@@ -287,7 +287,7 @@ final class UpstreamLoadsTest {
         load.cancel();
         assertThat(disk.temporaries()).hasSize(1);
 
-        disk.turns(1);
+        disk.runIterations(1);
         assertThat(disk.temporaries()).isEmpty();
     }
 }

@@ -12,7 +12,7 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.replica.UpstreamStream.ApplyError;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
@@ -49,10 +49,10 @@ final class UpstreamStreamTest {
     private UpstreamStream stream = stream();
 
     private UpstreamStream stream() {
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), node.clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
-        SnapshotDisk disk = new SnapshotDisk(new DiskInTurns(), Runnable::run, 1);
+        SnapshotDisk disk = new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1);
         var loads = new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState()), disk);
         ReplicationSink intake = new ReplicaSink(node.core.writePath().stream(), node.core.writePath().aofBuffer(), lineage, membership, loads, () -> {});
         return new UpstreamStream(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().pressure(), node.engine, upstream, intake, membership);
@@ -78,7 +78,7 @@ final class UpstreamStreamTest {
                 .isEqualTo(new ApplyError(
                         "could not apply 'incrbyfloat' of its master: value is not a valid float",
                         ApplyError.Kind.REFUSED));
-        assertThat(node.history()).containsExactly("SET key 1");
+        assertThat(node.takePropagated()).containsExactly("SET key 1");
         assertThat(applied).containsExactly(node.core.writePath().stream().offset());
         assertThat(node.stored(0)).isEqualTo(1);
     }
@@ -91,7 +91,7 @@ final class UpstreamStreamTest {
                 .isEqualTo(new ApplyError(
                         "could not apply 'select' of its master: DB index is out of range",
                         ApplyError.Kind.HALF_APPLIED));
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
         assertThat(applied).isEmpty();
     }
 
@@ -109,19 +109,19 @@ final class UpstreamStreamTest {
         take("SPUBLISH channel", "SET key 1");
 
         assertThat(stream.applyError()).isNull();
-        assertThat(node.history()).containsExactly("SPUBLISH channel", "SET key 1");
+        assertThat(node.takePropagated()).containsExactly("SPUBLISH channel", "SET key 1");
         assertThat(node.core.diagnostics().stats().unexpectedErrorReplies).isEqualTo(1);
     }
 
     @Test
-    void a_marker_that_can_not_continue_the_history_does_not_count() {
+    void a_marker_that_can_not_continue_the_stream_does_not_count() {
         takesMarkers = false;
         take("SET key 1", "PUBLISH " + HistoryMarker.CHANNEL + " nonsense", "SET other 2");
 
         assertThat(stream.applyError())
                 .isEqualTo(new ApplyError(
                         "rejected an epoch marker from its master that does not continue its replication " + "stream", ApplyError.Kind.FOREIGN_MARKER));
-        assertThat(node.history()).containsExactly("SET key 1");
+        assertThat(node.takePropagated()).containsExactly("SET key 1");
     }
 
     @Test
@@ -130,13 +130,13 @@ final class UpstreamStreamTest {
         take("HNEXT hash field value", "SET key 1");
 
         assertThat(stream.applyError()).isNull();
-        assertThat(node.history()).containsExactly("HNEXT hash field value", "SET key 1");
+        assertThat(node.takePropagated()).containsExactly("HNEXT hash field value", "SET key 1");
         assertThat(node.core.diagnostics().stats().unexpectedErrorReplies).isEqualTo(1);
         assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == This replica is sending an error"));
     }
 
     @Test
-    void a_history_that_goes_on_in_a_database_too_many_is_not_applied_to_another() {
+    void a_stream_that_resumes_in_an_out_of_range_database_is_not_applied_to_another() {
         lineage.upstreamDatabase(99);
         stream = stream();
         take("PING", "SET key 1");
@@ -149,7 +149,7 @@ final class UpstreamStreamTest {
     }
 
     @Test
-    void a_history_that_selects_another_database_first_goes_on() {
+    void a_stream_that_selects_another_database_first_goes_on() {
         lineage.upstreamDatabase(99);
         stream = stream();
         take("PING", "SELECT 1", "SET key 1");

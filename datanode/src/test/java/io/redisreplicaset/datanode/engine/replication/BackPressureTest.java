@@ -29,12 +29,12 @@ final class BackPressureTest {
         master = WiredNode.member(directory, "cache-0", "client-output-buffer-limit replica 1mb 0 0");
         WiredNode second = WiredNode.member(directory, "cache-1");
         third = WiredNode.member(directory, "cache-2");
-        master.order("FENCE set-1 1 me");
-        master.order("PROMOTE set-1 1 me 2 "
+        master.coordinatorCommand("FENCE set-1 1 me");
+        master.coordinatorCommand("PROMOTE set-1 1 me 2 "
                 + String.join(" ", master.status("nodeId"), second.status("nodeId"), third.status("nodeId")));
         toSecond = links.follow(second, master, 1);
         toThird = links.follow(third, master, 1);
-        master.pass(10_000);
+        master.advance(10_000);
         links.carryAll();
         writer = master.client();
     }
@@ -49,7 +49,7 @@ final class BackPressureTest {
         for (int i = 0; i < WRITES_PER_STEP && !writer.client().isBlocked(); i++) {
             assertThat(writer.send("SET", "k", VALUE)).doesNotContain("-");
         }
-        master.pass(STEP_MILLIS);
+        master.advance(STEP_MILLIS);
         for (Link link : working) {
             link.carry();
             link.carry();
@@ -62,7 +62,7 @@ final class BackPressureTest {
         stall(toThird, true);
         long millis = 0;
         long idleMillis = 0;
-        while (!toThird.atUpstream().isGone()) {
+        while (!toThird.atUpstream().isDisconnected()) {
             idleMillis = step(toSecond) > 0 ? 0 : idleMillis + STEP_MILLIS;
             assertThat(idleMillis).as("writes stopped for one replica").isLessThanOrEqualTo(300);
             millis += STEP_MILLIS;
@@ -97,7 +97,7 @@ final class BackPressureTest {
         ClientUnderTest late = master.client();
         assertThat(late.send("SET late v")).isEmpty();
 
-        master.pass(5200);
+        master.advance(5200);
         assertThat(late.received()).startsWith("-NOREPLICAS Too many writes");
         links.carryAll();
 
@@ -134,9 +134,9 @@ final class BackPressureTest {
         for (int i = 0; i < 6; i++) {
             assertThat(step(toSecond, toThird)).isGreaterThan(LIMIT_BYTES / 8);
         }
-        master.pass(100);
+        master.advance(100);
 
-        assertThat(redis.client.isGone()).isTrue();
+        assertThat(redis.client.isDisconnected()).isTrue();
     }
 
     @Test
@@ -145,7 +145,7 @@ final class BackPressureTest {
         step(toSecond);
         step(toSecond);
         toThird.ofReplica().closes();
-        third.pass(1100);
+        third.advance(1100);
         toThird = links.open(third, master);
         // Three round trips: AUTH, REPLCONF and PSYNC.
         for (int i = 0; i < 3; i++) {
@@ -168,7 +168,7 @@ final class BackPressureTest {
     void the_write_of_a_script_is_sent_without_waiting_for_a_tick() {
         writer.send("EVAL", "return redis.call('INCR', 'n')", "0");
 
-        master.engine.turn();
+        master.engine.runIteration();
 
         assertThat(master.engine.engine.maySleepNanos()).isZero();
     }

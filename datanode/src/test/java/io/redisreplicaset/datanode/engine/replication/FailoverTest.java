@@ -21,7 +21,7 @@ final class FailoverTest {
 
     /// A master with one write that its replica has not acked.
     FailoverTest(@TempDir Path directory) {
-        node = WiredNode.alone(directory);
+        node = WiredNode.standalone(directory);
         replica = FakeReplica.online(node, 7002);
         writer = node.client();
         writer.send("SET k v");
@@ -40,7 +40,7 @@ final class FailoverTest {
         holdWrite();
         replica.acksAll();
         FakeUpstream target = node.upstreams.last();
-        assertThat(target.shakesHands()).isEqualTo(takeOver());
+        assertThat(target.completesHandshake()).isEqualTo(takeOver());
         return target;
     }
 
@@ -55,14 +55,14 @@ final class FailoverTest {
     }
 
     @Test
-    void the_history_stands_still_and_reads_go_on_while_no_replica_has_everything() {
+    void the_stream_pauses_and_reads_continue_until_a_replica_catches_up() {
         assertThat(node.ask("FAILOVER")).isEqualTo("+OK");
         assertThat(replica.stream()).containsExactly("REPLCONF GETACK *");
         holdWrite();
 
-        replica.says("REPLCONF ACK " + (node.offset() - 1));
+        replica.sendWithoutReply("REPLCONF ACK " + (node.offset() - 1));
         node.ask("WAIT 2 1");
-        node.pass(15_000);
+        node.advance(15_000);
 
         assertThat(replica.stream()).isEmpty();
         assertThat(writer.received()).isEmpty();
@@ -77,7 +77,7 @@ final class FailoverTest {
         assertThat(target.remoteAddress()).isEqualTo("10.0.0.1:7002");
         assertThat(node.info("master_failover_state")).isEqualTo("failover-in-progress");
 
-        target.says("+CONTINUE " + OTHER_ID);
+        target.sendsLines("+CONTINUE " + OTHER_ID);
         target.streams("APPEND k +");
 
         assertThat(writer.received()).startsWith("-READONLY ");
@@ -103,10 +103,10 @@ final class FailoverTest {
         node.ask("FAILOVER TIMEOUT 250");
         holdWrite();
 
-        node.pass(249);
+        node.advance(249);
         assertThat(writer.received()).isEmpty();
         assertThat(node.engine.engine.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
-        node.pass(1);
+        node.advance(1);
 
         assertIsMasterAgain();
     }
@@ -115,10 +115,10 @@ final class FailoverTest {
     void with_force_the_target_takes_over_at_the_timeout_and_what_it_lacked_is_lost() {
         node.ask("FAILOVER TO 10.0.0.1 7002 TIMEOUT 250 FORCE");
 
-        node.pass(250);
+        node.advance(250);
         FakeUpstream target = node.upstreams.last();
-        assertThat(target.shakesHands()).isEqualTo(takeOver());
-        target.givesCopy(OTHER_ID, 0, "other");
+        assertThat(target.completesHandshake()).isEqualTo(takeOver());
+        target.sendsFullSync(OTHER_ID, 0, "other");
 
         assertThat(node.ask("MGET k other")).isEqualTo("[nil, \"copied\"]");
         assertThat(node.info("master_failover_state")).isEqualTo("no-failover");
@@ -128,19 +128,19 @@ final class FailoverTest {
     void a_target_that_refuses_leaves_this_node_the_master() {
         FakeUpstream target = handOver();
 
-        target.says("-ERR PSYNC FAILOVER replid must match my replid.");
+        target.sendsLines("-ERR PSYNC FAILOVER replid must match my replid.");
 
         assertIsMasterAgain();
     }
 
     /// The target may already be master, so aborting automatically could leave two masters.
     @Test
-    void a_lost_answer_is_asked_for_again_and_writes_stay_held_until_somebody_aborts() {
+    void psync_is_retried_after_a_lost_reply_and_writes_stay_paused_until_abort() {
         FakeUpstream target = handOver();
 
         target.closes();
-        node.pass(100);
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo(takeOver());
+        node.advance(100);
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo(takeOver());
         assertThat(writer.received()).isEmpty();
         node.ask("FAILOVER ABORT");
 
@@ -155,11 +155,11 @@ final class FailoverTest {
 
         node.ask("REPLICAOF 10.0.0.2 6379");
 
-        assertThat(node.upstreams.last().shakesHands()).startsWith("PSYNC ").doesNotContain("FAILOVER");
+        assertThat(node.upstreams.last().completesHandshake()).startsWith("PSYNC ").doesNotContain("FAILOVER");
     }
 
     @Test
-    void meanwhile_nobody_else_changes_sides_or_attaches() {
+    void role_changes_and_syncs_are_rejected_during_a_failover() {
         node.ask("FAILOVER");
 
         assertThat(node.ask("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.");
@@ -185,16 +185,16 @@ final class FailoverTest {
     /// Makes the node a replica that holds [#OTHER_ID] up to offset 100.
     private void follow() {
         node.ask("REPLICAOF 10.0.0.2 6379");
-        node.upstreams.last().shakesHands();
-        node.upstreams.last().givesCopy(OTHER_ID, 100, "k");
+        node.upstreams.last().completesHandshake();
+        node.upstreams.last().sendsFullSync(OTHER_ID, 100, "k");
     }
 
     private String askToTakeOver(String id, long from) {
-        return new FakeReplica(node, 6379).asks("PSYNC " + id + " " + from + " FAILOVER");
+        return new FakeReplica(node, 6379).sendAndReceive("PSYNC " + id + " " + from + " FAILOVER");
     }
 
     @Test
-    void a_replica_takes_over_only_the_history_that_it_holds() {
+    void a_replica_takes_over_only_with_a_matching_replication_id() {
         follow();
 
         assertThat(askToTakeOver("b".repeat(40), 101)).startsWith("-ERR PSYNC FAILOVER replid must match");

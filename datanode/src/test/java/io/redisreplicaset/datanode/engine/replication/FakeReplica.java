@@ -22,32 +22,32 @@ public final class FakeReplica {
     /// Creates a replica that has completed a full sync and acknowledged it.
     public static FakeReplica online(WiredNode upstream, int port) {
         FakeReplica replica = new FakeReplica(upstream, port);
-        assertThat(replica.asks("PSYNC ? -1")).startsWith("+FULLRESYNC ");
+        assertThat(replica.sendAndReceive("PSYNC ? -1")).startsWith("+FULLRESYNC ");
         replica.acksAll();
         return replica;
     }
 
     /// @return the reply and all output after it, one character per byte
-    String asks(String request) {
+    String sendAndReceive(String request) {
         String line = client.send(request);
-        upstream.settle();
+        upstream.runUntilIdle();
         return (line.isEmpty() ? "" : line + "\r\n") + client.receivedBytes();
     }
 
-    void says(String request) {
+    void sendWithoutReply(String request) {
         assertThat(client.send(request)).isEmpty();
-        upstream.settle();
+        upstream.runUntilIdle();
     }
 
     /// Reads the replication stream to its end, and sends REPLCONF ACK.
     void acksAll() {
         stream();
-        says("REPLCONF ACK " + upstream.offset());
+        sendWithoutReply("REPLCONF ACK " + upstream.offset());
     }
 
     /// Returns the commands received in the replication stream since the last read.
     public List<String> stream() {
-        upstream.settle();
+        upstream.runUntilIdle();
         return RequestText.lines(client.connection.takeSent());
     }
 }

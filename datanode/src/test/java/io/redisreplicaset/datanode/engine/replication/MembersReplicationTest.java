@@ -31,10 +31,10 @@ final class MembersReplicationTest {
     void a_replica_of_a_busy_master_keeps_its_link_and_is_not_stalled() {
         master.promote(1, second.status("nodeId"));
         follow(second, master);
-        second.order("PEERS set-1 cache-0 " + WiredLinks.ADDRESS);
+        second.coordinatorCommand("PEERS set-1 cache-0 " + WiredLinks.ADDRESS);
 
         for (int seconds = 0; seconds < 70; seconds++) {
-            second.pass(1000);
+            second.advance(1000);
             second.busyHeartbeatFrom("cache-0", master.status("nodeId"), "master");
         }
 
@@ -46,7 +46,7 @@ final class MembersReplicationTest {
     void a_script_that_holds_up_the_stream_of_a_replica_is_killed() {
         master.promote(1, second.status("nodeId"));
         follow(second, master);
-        second.engine.clock.nanosALook(1_000_000);
+        second.engine.clock.nanosPerRead(1_000_000);
         FakeUpstream upstream = second.upstreams.last();
         second.engine.engine.onScriptYield(() -> {
             if (upstream.isRead()) {
@@ -56,7 +56,7 @@ final class MembersReplicationTest {
         ClientUnderTest client = second.client();
 
         client.send("EVAL_RO", "while true do end", "0");
-        second.settle();
+        second.runUntilIdle();
 
         assertThat(client.received()).contains("it kept this replica from applying the replication stream");
         assertThat(second.status("stalledMs")).isEqualTo("0");
@@ -81,14 +81,14 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void who_has_not_logged_in_as_a_node_can_neither_pose_as_a_voter_nor_ack_for_one() {
+    void a_client_not_logged_in_as_a_node_can_neither_pose_as_a_voter_nor_ack_for_one() {
         String voter = second.status("nodeId");
         master.promote(1, voter);
         FakeReplica stranger = FakeReplica.online(master, 7002);
         ClientUnderTest writer = master.client();
         writer.send("SET k v");
 
-        stranger.says("REPLCONF replicaset-ack " + voter + " 1 " + master.offset());
+        stranger.sendWithoutReply("REPLCONF replicaset-ack " + voter + " 1 " + master.offset());
 
         assertThat(writer.received()).isEmpty();
         assertThat(master.ask("REPLCONF replicaset set-1 1 " + voter + " 0 0 empty cache-1"))
@@ -103,16 +103,16 @@ final class MembersReplicationTest {
 
         replica.send("REPLCONF replicaset-ack " + voter + " 1 " + (master.offset() + 1));
 
-        assertThat(replica.isGone()).isTrue();
+        assertThat(replica.isDisconnected()).isTrue();
     }
 
     @Test
-    void a_replica_that_has_promised_a_later_epoch_hears_its_master_no_more() {
+    void a_replica_that_has_promised_a_later_epoch_disconnects_from_its_master() {
         master.promote(1, second.status("nodeId"));
         Link link = follow(second, master);
 
-        second.order("FENCE set-1 2 me");
-        second.pass(3000);
+        second.coordinatorCommand("FENCE set-1 2 me");
+        second.advance(3000);
 
         assertThat(link.ofReplica().isOver()).isTrue();
         assertThat(second.upstreams.attempts()).hasSize(1);
@@ -120,7 +120,7 @@ final class MembersReplicationTest {
     }
 
     @Test
-    void nobody_but_the_coordinator_moves_the_mastership() {
+    void only_the_coordinator_changes_the_master() {
         master.promote(1);
         follow(second, master);
 

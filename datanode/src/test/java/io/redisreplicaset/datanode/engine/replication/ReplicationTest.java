@@ -22,32 +22,32 @@ final class ReplicationTest {
     private final WiredNode node;
 
     ReplicationTest(@TempDir Path directory) {
-        node = WiredNode.alone(directory, "repl-timeout 30", "repl-backlog-size 16kb", "repl-backlog-ttl 20");
+        node = WiredNode.standalone(directory, "repl-timeout 30", "repl-backlog-size 16kb", "repl-backlog-ttl 20");
     }
 
     /// Makes the node a replica that holds [#UPSTREAM_ID] up to offset 100.
     private FakeUpstream follow() {
         node.ask("REPLICAOF 10.0.0.2 6379");
         FakeUpstream upstream = node.upstreams.last();
-        upstream.shakesHands();
-        upstream.givesCopy(UPSTREAM_ID, 100, "k");
-        upstream.heard();
+        upstream.completesHandshake();
+        upstream.sendsFullSync(UPSTREAM_ID, 100, "k");
+        upstream.takeRequests();
         return upstream;
     }
 
     private String psync(String id, long from) {
-        return new FakeReplica(node, 7009).asks("PSYNC " + id + " " + from);
+        return new FakeReplica(node, 7009).sendAndReceive("PSYNC " + id + " " + from);
     }
 
     // ------------------------------------------------------------------ PSYNC and SYNC
 
     @Test
-    void a_new_replica_gets_a_copy_and_the_writes_behind_it_once_it_has_acked() {
+    void a_new_replica_gets_a_full_sync_and_later_writes_once_it_has_acked() {
         node.ask("SET before 1");
         String digest = node.engine.digest();
         FakeReplica replica = new FakeReplica(node, 7002);
 
-        String[] sync = replica.asks("PSYNC ? -1").split("\r\n", 3);
+        String[] sync = replica.sendAndReceive("PSYNC ? -1").split("\r\n", 3);
         node.ask("SET behind 2");
 
         assertThat(sync[0]).isEqualTo("+FULLRESYNC " + node.replicationId() + " 0");
@@ -56,16 +56,16 @@ final class ReplicationTest {
         copy.load(sync[2].substring(0, sync[2].length() - 40).getBytes(ISO_8859_1), false);
         assertThat(copy.digest()).isEqualTo(digest);
         assertThat(replica.stream()).isEmpty();
-        replica.says("REPLCONF ACK 0");
+        replica.sendWithoutReply("REPLCONF ACK 0");
         assertThat(replica.stream()).containsExactly("SELECT 0", "SET behind 2");
     }
 
     @Test
-    void sync_gets_a_copy_of_a_known_length_and_the_stream_without_any_ack() {
+    void sync_gets_a_snapshot_of_known_length_and_the_stream_without_any_ack() {
         ClientUnderTest tool = node.client();
 
         tool.send("SYNC");
-        node.settle();
+        node.runUntilIdle();
         String[] sync = tool.receivedBytes().split("\r\n", 2);
         node.ask("SET behind 2");
 
@@ -87,12 +87,12 @@ final class ReplicationTest {
     }
 
     @Test
-    void who_is_ahead_or_behind_the_backlog_or_of_another_history_gets_a_copy() {
+    void an_offset_outside_the_backlog_or_an_unknown_id_gets_a_full_sync() {
         FakeReplica.online(node, 7002).client.disconnect();
         for (int i = 0; i < 20; i++) {
             node.ask("SET k " + "v".repeat(10_000));
         }
-        node.pass(100);
+        node.advance(100);
 
         assertThat(psync(node.replicationId(), 1)).startsWith("+FULLRESYNC ");
         assertThat(psync(node.replicationId(), node.offset() + 2)).startsWith("+FULLRESYNC ");
@@ -103,7 +103,7 @@ final class ReplicationTest {
 
     @Test
     void a_connection_that_is_still_owed_a_reply_does_not_become_a_replica() {
-        assertThat(node.client().sendTogether("PING", "PSYNC ? -1"))
+        assertThat(node.client().sendPipeline("PING", "PSYNC ? -1"))
                 .isEqualTo("+PONG\n-ERR SYNC and PSYNC are invalid with pending output");
         assertThat(node.info("connected_slaves")).isEqualTo("0");
     }
@@ -114,10 +114,10 @@ final class ReplicationTest {
         node.ask("HEXPIRE h 100 FIELDS 1 f");
         FakeReplica replica = new FakeReplica(node, 7002);
 
-        assertThat(replica.asks("PSYNC ? -1")).startsWith("-NOMASTERLINK The data has hash fields with TTLs");
+        assertThat(replica.sendAndReceive("PSYNC ? -1")).startsWith("-NOMASTERLINK The data has hash fields with TTLs");
         replica.client.send("REPLCONF capa hash-field-expiry");
 
-        assertThat(replica.asks("PSYNC ? -1")).startsWith("+FULLRESYNC ");
+        assertThat(replica.sendAndReceive("PSYNC ? -1")).startsWith("+FULLRESYNC ");
     }
 
     // ------------------------------------------------------------------ REPLCONF
@@ -135,27 +135,27 @@ final class ReplicationTest {
     }
 
     @Test
-    void role_and_info_tell_where_a_replica_says_it_listens_and_what_it_has_acked() {
+    void role_and_info_report_the_announced_address_and_acked_offset_of_a_replica() {
         FakeReplica replica = new FakeReplica(node, 7002);
         replica.client.send("REPLCONF ip-address cache.example");
-        replica.asks("PSYNC ? -1");
+        replica.sendAndReceive("PSYNC ? -1");
         node.ask("SET k v");
 
-        replica.says("REPLCONF ACK 23");
-        node.pass(2000);
+        replica.sendWithoutReply("REPLCONF ACK 23");
+        node.advance(2000);
 
         assertThat(node.ask("ROLE")).isEqualTo("[\"master\", :50, [[\"cache.example\", \"7002\", \"23\"]]]");
         assertThat(node.info("slave0")).isEqualTo("ip=cache.example,port=7002,state=online,offset=23,lag=2");
     }
 
     @Test
-    void all_who_wait_in_one_turn_share_one_question_and_are_answered_by_the_ack() {
+    void all_waits_of_one_iteration_share_one_getack() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         ClientUnderTest first = node.client();
         ClientUnderTest second = node.client();
 
-        first.sendTogether("SET a 1", "WAIT 1 0");
-        second.sendTogether("SET b 2", "WAIT 1 0");
+        first.sendPipeline("SET a 1", "WAIT 1 0");
+        second.sendPipeline("SET b 2", "WAIT 1 0");
 
         assertThat(replica.stream()).containsExactly("SELECT 0", "SET a 1", "SET b 2", "REPLCONF GETACK *");
         assertThat(first.received()).isEmpty();
@@ -170,41 +170,41 @@ final class ReplicationTest {
         FakeReplica replica = FakeReplica.online(node, 7002);
         node.ask("CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 5");
 
-        node.pass(5000);
+        node.advance(5000);
         assertThat(node.ask("SET k v")).isEqualTo("+OK");
-        node.pass(1000);
+        node.advance(1000);
         assertThat(node.ask("SET k v")).startsWith("-NOREPLICAS");
-        node.pass(24_000);
-        assertThat(replica.client.isGone()).isFalse();
-        node.pass(100);
+        node.advance(24_000);
+        assertThat(replica.client.isDisconnected()).isFalse();
+        node.advance(100);
 
-        assertThat(replica.client.isGone()).isTrue();
+        assertThat(replica.client.isDisconnected()).isTrue();
     }
 
     @Test
-    void a_master_pings_in_the_stream_while_somebody_listens() {
+    void a_master_pings_in_the_stream_while_a_replica_is_attached() {
         FakeReplica replica = FakeReplica.online(node, 7002);
 
-        node.pass(20_000);
+        node.advance(20_000);
         assertThat(replica.stream()).containsExactly("PING", "PING");
         long offset = node.offset();
         replica.client.disconnect();
-        node.pass(15_000);
+        node.advance(15_000);
 
         assertThat(node.offset()).isEqualTo(offset);
     }
 
     @Test
-    void a_backlog_that_nobody_has_read_for_its_time_goes_and_nobody_resumes_over_the_gap() {
+    void an_unused_backlog_is_freed_after_its_ttl_and_no_replica_resumes_over_the_gap() {
         FakeReplica replica = FakeReplica.online(node, 7002);
-        node.pass(25_000);
+        node.advance(25_000);
         String id = node.replicationId();
         long held = node.offset();
         replica.client.disconnect();
 
-        node.pass(20_000);
+        node.advance(20_000);
         assertThat(node.info("repl_backlog_active")).isEqualTo("1");
-        node.pass(100);
+        node.advance(100);
         assertThat(node.info("repl_backlog_active")).isEqualTo("0");
         assertThat(node.replicationId()).isNotEqualTo(id);
         node.ask("SET unrecorded 1");
@@ -216,7 +216,7 @@ final class ReplicationTest {
     // ------------------------------------------------------------------ role changes
 
     @Test
-    void a_master_that_becomes_a_replica_ends_waits_refuses_writes_and_offers_its_history() {
+    void a_demoted_master_unblocks_clients_rejects_writes_and_tries_a_partial_sync() {
         FakeReplica.online(node, 7002);
         ClientUnderTest waiting = node.client();
         waiting.send("BLPOP list 0");
@@ -226,7 +226,7 @@ final class ReplicationTest {
 
         assertThat(waiting.received()).startsWith("-UNBLOCKED ");
         assertThat(node.ask("SET k w")).startsWith("-READONLY ");
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + node.replicationId() + " 51");
+        assertThat(node.upstreams.last().completesHandshake()).isEqualTo("PSYNC " + node.replicationId() + " 51");
     }
 
     @Test
@@ -240,9 +240,9 @@ final class ReplicationTest {
     }
 
     @Test
-    void a_replica_without_a_link_serves_no_sync_and_hides_its_data_if_it_is_told_to() {
+    void a_replica_without_a_link_serves_no_sync_and_hides_its_data_if_configured() {
         follow().closes();
-        node.pass(3000);
+        node.advance(3000);
 
         assertThat(psync(UPSTREAM_ID, 101)).startsWith("-NOMASTERLINK ");
         assertThat(node.info("master_link_down_since_seconds")).isEqualTo("3");
@@ -259,13 +259,13 @@ final class ReplicationTest {
 
         upstream.streams("select 2", "set k v", "REPLCONF GETACK *");
         assertThat(node.ask("SET local 1")).isEqualTo("+OK");
-        node.pass(15_000);
+        node.advance(15_000);
 
         assertThat(replica.stream()).containsExactly("select 2", "set k v", "REPLCONF GETACK *");
     }
 
     @Test
-    void after_a_promotion_the_old_history_goes_on_under_a_new_id_for_all_who_are_not_ahead() {
+    void after_a_promotion_replicas_that_are_not_ahead_resume_under_a_new_id() {
         FakeUpstream upstream = follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
@@ -273,7 +273,7 @@ final class ReplicationTest {
         node.ask("SET k v");
 
         assertThat(upstream.isOver()).isTrue();
-        assertThat(replica.client.isGone()).isTrue();
+        assertThat(replica.client.isDisconnected()).isTrue();
         assertThat(node.replicationId()).isNotEqualTo(UPSTREAM_ID);
         assertThat(psync(UPSTREAM_ID, 101))
                 .isEqualTo("+CONTINUE " + node.replicationId() + "\r\n" + RequestText.wire("SELECT 0", "SET k v"));
@@ -283,13 +283,13 @@ final class ReplicationTest {
     // ------------------------------------------------------------------ cycles
 
     @Test
-    void a_master_that_is_offered_its_own_history_does_not_follow() {
+    void a_master_that_is_offered_its_own_replication_id_does_not_follow() {
         FakeReplica.online(node, 7002);
         node.ask("REPLICAOF 10.0.0.1 7002");
         FakeUpstream upstream = node.upstreams.last();
-        upstream.shakesHands();
+        upstream.completesHandshake();
 
-        upstream.says("+CONTINUE " + node.replicationId());
+        upstream.sendsLines("+CONTINUE " + node.replicationId());
 
         assertThat(upstream.isOver()).isTrue();
     }
@@ -300,12 +300,12 @@ final class ReplicationTest {
         FakeReplica replica = FakeReplica.online(node, 7002);
         first.closes();
         FakeUpstream second = node.upstreams.last();
-        second.shakesHands();
+        second.completesHandshake();
         String probe = "REPLCONF ACK 100 PROBE " + node.engine.core.diagnostics().identity().runId();
 
-        second.says("+CONTINUE");
-        assertThat(second.heard()).containsExactly(probe + ":1");
-        replica.says(probe + ":3");
+        second.sendsLines("+CONTINUE");
+        assertThat(second.takeRequests()).containsExactly(probe + ":1");
+        replica.sendWithoutReply(probe + ":3");
 
         assertThat(second.isOver()).isTrue();
     }
@@ -316,11 +316,11 @@ final class ReplicationTest {
         FakeReplica replica = FakeReplica.online(node, 7002);
         String probe = "REPLCONF ACK 100 PROBE " + "c".repeat(40);
 
-        replica.says(probe + ":63");
-        replica.says(probe + ":64");
-        replica.says(probe + ":malformed");
+        replica.sendWithoutReply(probe + ":63");
+        replica.sendWithoutReply(probe + ":64");
+        replica.sendWithoutReply(probe + ":malformed");
 
-        assertThat(upstream.heard()).containsExactly(probe + ":64");
+        assertThat(upstream.takeRequests()).containsExactly(probe + ":64");
         assertThat(upstream.isOver()).isFalse();
     }
 

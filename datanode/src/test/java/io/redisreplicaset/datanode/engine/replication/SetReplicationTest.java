@@ -10,7 +10,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ final class SetReplicationTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
     private final MembershipUnderTest membership = new MembershipUnderTest();
-    private final ReplicaRegistry roster = new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> {
+    private final ReplicaRegistry registry = new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> {
         throw new IllegalStateException("nobody follows this node");
     });
     private final UpstreamFollower follower = new UpstreamFollower(
@@ -40,9 +40,9 @@ final class SetReplicationTest {
                             () -> {},
                             membership,
                             new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState()),
-                            new SnapshotDisk(new DiskInTurns(), Runnable::run, 1)),
+                            new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1)),
                     () -> {}));
-    private final SetReplication replication = new SetReplication(node.core.env().clock(), node.core.writePath().stream(), lineage, roster, follower, () -> {});
+    private final SetReplication replication = new SetReplication(node.core.env().clock(), node.core.writePath().stream(), lineage, registry, follower, () -> {});
 
     private void fails(String what) {
         follower.link().next(new LinkEvent.Follow("10.0.0.1", 6379), node.clock.nanos());
@@ -50,7 +50,7 @@ final class SetReplicationTest {
     }
 
     @Test
-    void a_fenced_node_still_tells_what_it_could_not_apply() {
+    void a_fenced_node_still_reports_its_apply_error() {
         fails("could not apply 'hset' of its master");
 
         replication.closeUpstream();

@@ -41,13 +41,13 @@ final class UncommittedMessagesTest {
 
     private static ClientUnderTest listener(WiredNode node, String commands) {
         ClientUnderTest client = node.client();
-        client.sendTogether(commands.split(";", -1));
+        client.sendPipeline(commands.split(";", -1));
         return client;
     }
 
     private void write(String commands) {
-        master.client().sendTogether(commands.split(";", -1));
-        master.settle();
+        master.client().sendPipeline(commands.split(";", -1));
+        master.runUntilIdle();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -85,7 +85,7 @@ final class UncommittedMessagesTest {
         links.carryAll();
         ClientUnderTest subscriber = listener(master, "SUBSCRIBE __keyevent@0__:expired");
 
-        master.pass(1000);
+        master.advance(1000);
         assertThat(subscriber.received()).isEmpty();
         links.carryAll();
 
@@ -101,10 +101,10 @@ final class UncommittedMessagesTest {
         List<String> replies = new ArrayList<>();
         master.engine.engine.onScriptYield(() -> replies.add(other.send("GET k")));
 
-        master.engine.clock.nanosALook(1_000_000);
+        master.engine.clock.nanosPerRead(1_000_000);
         master.client().send("EVAL", "redis.call('PUBLISH','news','hello') for i=1,1000000 do end", "0");
-        master.engine.turn();
-        master.engine.clock.nanosALook(0);
+        master.engine.runIteration();
+        master.engine.clock.nanosPerRead(0);
         assertThat(replies).anyMatch(reply -> reply.startsWith("-BUSY "));
         assertThat(subscriber.received()).isEmpty();
         links.carryAll();
@@ -142,12 +142,12 @@ final class UncommittedMessagesTest {
         write("PUBLISH news lost");
         WiredLinks.carry(fast);
 
-        master.pass(TIMEOUT_MILLIS);
-        second.pass(TIMEOUT_MILLIS);
+        master.advance(TIMEOUT_MILLIS);
+        second.advance(TIMEOUT_MILLIS);
 
         assertThat(atMaster.received() + atReplica.received()).isEmpty();
-        assertThat(atMaster.isGone()).isTrue();
-        assertThat(atReplica.isGone()).isTrue();
+        assertThat(atMaster.isDisconnected()).isTrue();
+        assertThat(atReplica.isDisconnected()).isTrue();
     }
 
     @Test
@@ -179,7 +179,7 @@ final class UncommittedMessagesTest {
 
         assertThat(Long.parseLong(second.info("total_net_repl_input_bytes")) - second.offset())
                 .isEqualTo(before);
-        assertThat(link.atUpstream().isGone()).isFalse();
+        assertThat(link.atUpstream().isDisconnected()).isFalse();
     }
 
     @Test
@@ -196,7 +196,7 @@ final class UncommittedMessagesTest {
 
         assertThat(atRelay.received()).contains("hello");
         assertThat(atEnd.received()).contains("hello");
-        assertThat(upper.ofReplica().heard()).noneMatch(request -> request.contains("replicaset-await"));
+        assertThat(upper.ofReplica().takeRequests()).noneMatch(request -> request.contains("replicaset-await"));
     }
 
     @Test
@@ -230,7 +230,7 @@ final class UncommittedMessagesTest {
         write("PUBLISH news kept");
         WiredLinks.carry(fast);
 
-        third.order("FENCE set-1 2 me");
+        third.coordinatorCommand("FENCE set-1 2 me");
         second.promote(2, third.status("nodeId"));
         assertThat(subscriber.received()).isEmpty();
         links.follow(third, second, 2);
@@ -245,13 +245,13 @@ final class UncommittedMessagesTest {
         write("PUBLISH news undone");
         WiredLinks.carry(fast);
 
-        second.order("FENCE set-1 2 me");
+        second.coordinatorCommand("FENCE set-1 2 me");
         third.promote(2, second.status("nodeId"));
         links.follow(second, third, 2);
 
         assertThat(third.status("committedEpoch")).isEqualTo("2");
         assertThat(subscriber.received()).isEmpty();
-        assertThat(subscriber.isGone()).isTrue();
+        assertThat(subscriber.isDisconnected()).isTrue();
     }
 
     /// A switchover begins while a message has reached only `second`; returns the state of its subscriber.
@@ -262,10 +262,10 @@ final class UncommittedMessagesTest {
         write("PUBLISH news held");
         subscriber.send("PING");
         WiredLinks.carry(fast);
-        master.order("PAUSE set-1 5000");
-        master.order("FENCE set-1 2 me");
-        second.order("FENCE set-1 2 me");
-        third.order("FENCE set-1 2 me");
+        master.coordinatorCommand("PAUSE set-1 5000");
+        master.coordinatorCommand("FENCE set-1 2 me");
+        second.coordinatorCommand("FENCE set-1 2 me");
+        third.coordinatorCommand("FENCE set-1 2 me");
         assertThat(subscriber.received()).isEmpty();
         assertThat(subscriber.connection.carriedState).isNotEmpty();
         return subscriber.connection.carriedState;
@@ -274,7 +274,7 @@ final class UncommittedMessagesTest {
     private static ClientUnderTest arrives(WiredNode node, byte[] state) {
         ClientUnderTest client = node.client();
         node.engine.engine.receive(client.client(), state);
-        node.settle();
+        node.runUntilIdle();
         return client;
     }
 
@@ -289,7 +289,7 @@ final class UncommittedMessagesTest {
         links.follow(third, second, 2);
 
         assertThat(subscriber.received()).containsSubsequence("held", "pong", "later");
-        assertThat(subscriber.isGone()).isFalse();
+        assertThat(subscriber.isDisconnected()).isFalse();
     }
 
     @Test
@@ -303,6 +303,6 @@ final class UncommittedMessagesTest {
         ClientUnderTest subscriber = arrives(third, state);
 
         assertThat(subscriber.received()).startsWith("-READONLY ").contains("writes that did not reach the new master");
-        assertThat(subscriber.isGone()).isTrue();
+        assertThat(subscriber.isDisconnected()).isTrue();
     }
 }

@@ -22,20 +22,20 @@ final class WiredLinks {
     record Link(FakeUpstream ofReplica, WiredNode upstream, ClientUnderTest atUpstream, UnaryOperator<String> rewrite) {
         /// Delivers the replica's requests to the upstream, then the upstream's output to the replica.
         void carry() {
-            if (ofReplica.isOver() || atUpstream.isGone()) {
+            if (ofReplica.isOver() || atUpstream.isDisconnected()) {
                 return;
             }
             carryRequests();
-            upstream.settle();
+            upstream.runUntilIdle();
             carryStream();
         }
 
         void carryRequests() {
-            for (String request : ofReplica.heard()) {
+            for (String request : ofReplica.takeRequests()) {
                 carryStream();
                 String reply = atUpstream.send(rewrite.apply(request));
                 if (!reply.isEmpty()) {
-                    ofReplica.says(reply);
+                    ofReplica.sendsLines(reply);
                 }
             }
         }
@@ -53,7 +53,7 @@ final class WiredLinks {
     }
 
     Link follow(WiredNode replica, WiredNode upstream, long epoch, UnaryOperator<String> rewrite) {
-        replica.order("FOLLOW set-1 " + epoch + " " + ADDRESS);
+        replica.coordinatorCommand("FOLLOW set-1 " + epoch + " " + ADDRESS);
         Link link = open(replica, upstream, rewrite);
         carryAll();
         assertThat(replica.info("master_link_status")).isEqualTo("up");

@@ -43,7 +43,7 @@ final class ShutdownTest {
             done.add("halt " + code);
         }
     };
-    private final ShutdownParticipants parties = new ShutdownParticipants(
+    private final ShutdownParticipants participants = new ShutdownParticipants(
             wanted -> done.add(wanted ? "hold" : "go on"),
             new ShutdownParticipants.Replicas() {
                 @Override
@@ -60,16 +60,16 @@ final class ShutdownTest {
             new ShutdownParticipants.ProxiedClients() {
                 @Override
                 public void end(boolean wanted) {
-                    passagesEnd = wanted;
+                    isDrainingProxiedClients = wanted;
                 }
 
                 @Override
                 public boolean areDrained() {
-                    return passages == 0;
+                    return proxiedClients == 0;
                 }
             });
-    private int passages;
-    private boolean passagesEnd;
+    private int proxiedClients;
+    private boolean isDrainingProxiedClients;
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private Shutdown shutdown = shutdown();
 
@@ -110,7 +110,7 @@ final class ShutdownTest {
     }
 
     private Shutdown shutdown() {
-        return new Shutdown(node.core.env(), node.core.dataset().state(), node.core.dataset().loadProgress(), node.core.writePath(), node.loads, disk.snapshots, disk.disk, parties, exit, () -> false);
+        return new Shutdown(node.core.env(), node.core.dataset().state(), node.core.dataset().loadProgress(), node.core.writePath(), node.loads, disk.snapshots, disk.disk, participants, exit, () -> false);
     }
 
     @BeforeEach
@@ -121,12 +121,12 @@ final class ShutdownTest {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
     }
 
-    private void turn() {
+    private void runIteration() {
         shutdown.endOfIteration(node.clock.nanos());
     }
 
     @Test
-    void saves_and_says_goodbye() throws IOException {
+    void saves_and_exits() throws IOException {
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(done).containsExactly("hold", "hold", "exit 0");
         assertThat(disk.loaded()).isEqualTo(node.digest());
@@ -157,13 +157,13 @@ final class ShutdownTest {
     void waits_for_a_replica_that_lags_and_ends_when_it_is_there() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 1, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
-        turn();
+        runIteration();
         assertThat(done).containsExactly("hold", "getack");
         assertThat(shutdown.isShuttingDown()).isTrue();
         assertThat(serverInfo()).startsWith("shutdown_in_milliseconds:9");
         assertThat(shutdown.nanosUntilNextRun(node.clock.nanos())).isBetween(9_000_000_000L, 10_000_000_000L);
         replicas.set(0, new ShutdownParticipants.Replica("10.0.0.2:6379", 0, 0, "online"));
-        turn();
+        runIteration();
         assertThat(done).endsWith("exit 0");
         assertThat(node.logged)
                 .contains(
@@ -178,10 +178,10 @@ final class ShutdownTest {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.3:6379", 0, 0, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         node.clock.advanceMillis(9_900);
-        turn();
+        runIteration();
         assertThat(done).doesNotContain("exit 0");
         node.clock.advanceMillis(200);
-        turn();
+        runIteration();
         assertThat(done).endsWith("exit 0");
         assertThat(node.logged)
                 .contains(
@@ -190,7 +190,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void does_not_wait_where_it_is_told_to_go_now() {
+    void shutdown_now_does_not_wait() {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, true, false);
         assertThat(done).containsExactly("hold", "exit 0");
@@ -218,7 +218,7 @@ final class ShutdownTest {
         Files.createDirectories(disk.file().resolve("x"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         replicas.clear();
-        turn();
+        runIteration();
         assertThat(done).endsWith("go on").doesNotContain("exit 0");
         assertThat(shutdown.isShuttingDown()).isFalse();
     }
@@ -230,7 +230,7 @@ final class ShutdownTest {
         disk.snapshots.save();
         node.core.dataset().dropData();
         disk.snapshots.allRemoved();
-        disk.turnsWhileTheDiskIsBusy(hasSaveBegun ? 1 : 0);
+        disk.runIterationsWithBusyDisk(hasSaveBegun ? 1 : 0);
 
         shutdown.shutdown(SaveOnExit.NEVER, false, false);
 
@@ -248,7 +248,7 @@ final class ShutdownTest {
 
     /// Otherwise the coordinator would keep looking for a successor, and never choose this node as master again.
     @Test
-    void a_member_that_stays_after_all_says_so() {
+    void a_member_reports_an_aborted_shutdown() {
         member.isMember = true;
         member.isMaster = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -272,7 +272,7 @@ final class ShutdownTest {
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(shutdown.abortShutdown()).isTrue();
-        turn();
+        runIteration();
         assertThat(done).containsExactly("hold", "getack", "go on");
         assertThat(node.logged.getLast()).isEqualTo("Shutdown manually aborted.");
         assertThat(shutdown.isShuttingDown()).isFalse();
@@ -280,13 +280,13 @@ final class ShutdownTest {
 
     /// While the shutdown waits for the node's own replicas, a full sync from its master starts replacing the data.
     @Test
-    void a_copy_that_begins_while_a_shutdown_waits_is_not_saved_by_half() throws IOException {
+    void an_incomplete_full_sync_that_begins_during_shutdown_is_not_saved() throws IOException {
         member.isMember = true;
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         node.core.dataset().state().beginLoading();
         replicas.clear();
-        turn();
+        runIteration();
 
         assertThat(done).endsWith("exit 0").doesNotContain("leave the set");
     }
@@ -303,10 +303,10 @@ final class ShutdownTest {
     @Test
     void a_running_background_save_is_given_up_and_leaves_nothing() throws IOException {
         disk.snapshots.saveInBackground(false, false);
-        node.walks.runSome(0);
+        node.snapshotRunner.runSome(0);
         assertThat(disk.temporaries()).hasSize(1);
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
-        disk.turns(1);
+        disk.runIterations(1);
         assertThat(disk.temporaries()).isEmpty();
         assertThat(disk.loaded()).isEqualTo(node.digest());
     }
@@ -316,63 +316,63 @@ final class ShutdownTest {
         member.isMember = true;
         member.isMaster = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
-        turn();
+        runIteration();
         // Writes are not paused yet: the switchover lets the successor catch up.
         assertThat(done).containsExactly("ask for relief");
         member.isMaster = false;
-        turn();
+        runIteration();
         assertThat(done).containsExactly("ask for relief", "hold", "hold", "leave the set", "exit 0");
     }
 
     @Test
-    void a_master_that_nobody_relieves_goes_all_the_same() {
+    void a_master_without_a_successor_still_exits() {
         member.isMember = true;
         member.isMaster = true;
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         node.clock.advanceMillis(10_001);
-        turn();
+        runIteration();
         assertThat(done).containsExactly("ask for relief", "hold", "getack");
         node.clock.advanceMillis(10_001);
-        turn();
+        runIteration();
         assertThat(done).endsWith("leave the set", "exit 0");
     }
 
     @Test
     void clients_that_are_passed_on_to_the_master_are_let_go_first() {
         member.isMember = true;
-        passages = 1;
+        proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
-        turn();
-        assertThat(passagesEnd).isTrue();
+        runIteration();
+        assertThat(isDrainingProxiedClients).isTrue();
         assertThat(done).containsExactly("hold");
-        passages = 0;
-        turn();
+        proxiedClients = 0;
+        runIteration();
         assertThat(done).endsWith("leave the set", "exit 0");
     }
 
     @Test
     void a_client_that_never_pauses_does_not_keep_the_node() {
-        passages = 1;
+        proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         node.clock.advanceMillis(4_900);
-        turn();
+        runIteration();
         assertThat(done).doesNotContain("exit 0");
         node.clock.advanceMillis(200);
-        turn();
+        runIteration();
         assertThat(done).endsWith("exit 0");
     }
 
     @Test
     void a_shutdown_that_is_taken_back_leaves_passed_on_clients_alone() {
-        passages = 1;
+        proxiedClients = 1;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         assertThat(shutdown.abortShutdown()).isTrue();
-        assertThat(passagesEnd).isFalse();
+        assertThat(isDrainingProxiedClients).isFalse();
     }
 
     @Test
-    void a_member_saves_though_it_has_no_save_points_unless_it_is_told_not_to() {
+    void a_member_saves_without_save_points_unless_nosave_is_given() {
         node.settings.set(Directives.SAVE, List.of());
         member.isMember = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
@@ -443,7 +443,7 @@ final class ShutdownTest {
     @Test
     void a_second_sigint_ends_the_process_at_once() throws IOException {
         disk.snapshots.saveInBackground(false, false);
-        node.walks.runSome(0);
+        node.snapshotRunner.runSome(0);
         shutdown.signalled("SIGINT");
         assertThat(disk.temporaries()).hasSize(1);
         shutdown.signalled("SIGINT");
@@ -453,7 +453,7 @@ final class ShutdownTest {
     }
 
     @Test
-    void a_signal_that_is_taken_back_before_its_turn_does_nothing() {
+    void a_signal_aborted_before_the_next_tick_does_nothing() {
         shutdown.signalled("SIGTERM");
         assertThat(shutdown.abortShutdown()).isTrue();
         shutdown.tick(0);

@@ -97,7 +97,7 @@ public final class RandomWrites {
         long before = node.core.writePath().stream().offset();
         String reply = client.send("EXEC");
         if (reply.isEmpty()) {
-            node.turn(); // scripts run at the end of an event-loop iteration
+            node.runIteration(); // scripts run at the end of an event-loop iteration
             reply = client.received();
         }
         assertThat(reply).as("the reply to %s", words[0]).startsWith("[");

@@ -67,7 +67,7 @@ final class RdbBetweenServersIT {
     }
 
     @Test
-    void redis_knows_the_place_in_history_and_passes_over_the_marker() throws IOException {
+    void redis_reads_the_replication_offset_and_ignores_the_marker() throws IOException {
         SnapshotFixture node = new SnapshotFixture();
         node.set(0, "key", "value");
         ReplicationPosition position = new ReplicationPosition(

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RdbStartupLoaderTest {
-    private static final ReplicationPosition PLACE = new ReplicationPosition(new ReplicationId("cd".repeat(20)), 77, 2);
+    private static final ReplicationPosition POSITION = new ReplicationPosition(new ReplicationId("cd".repeat(20)), 77, 2);
 
     @TempDir
     Path directory = Path.of("");
 
     private final SnapshotFixture node = new SnapshotFixture();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final List<RdbMetadata> loaded = new ArrayList<>();
     private final RdbStartupLoader.Listener listener = new RdbStartupLoader.Listener() {
         @Override
@@ -35,18 +35,18 @@ final class RdbStartupLoaderTest {
 
         @Override
         public void expired(int database, byte[] key) {
-            heard.add("expired");
+            events.add("expired");
         }
     };
     private final ProcessExit exit = new ProcessExit() {
         @Override
         public void exit(int code) {
-            heard.add("exit " + code);
+            events.add("exit " + code);
         }
 
         @Override
         public void halt(int code) {
-            heard.add("halt " + code);
+            events.add("halt " + code);
         }
     };
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
@@ -66,7 +66,7 @@ final class RdbStartupLoaderTest {
         snapshot = before.snapshot(new RdbMetadataSource() {
             @Override
             public Optional<ReplicationPosition> position() {
-                return Optional.of(PLACE);
+                return Optional.of(POSITION);
             }
 
             @Override
@@ -78,23 +78,23 @@ final class RdbStartupLoaderTest {
 
     private void load() {
         start.begin(true, listener);
-        for (int i = 0; i < 1000 && loaded.isEmpty() && heard.isEmpty(); i++) {
-            turn();
+        for (int i = 0; i < 1000 && loaded.isEmpty() && events.isEmpty(); i++) {
+            runIteration();
         }
     }
 
-    private void turn() {
-        disk.turns(1);
+    private void runIteration() {
+        disk.runIterations(1);
         start.endOfIteration(node.clock.nanos());
     }
 
     @Test
-    void loads_what_is_there_and_tells_its_facts() throws IOException {
+    void loads_the_file_and_reports_its_metadata() throws IOException {
         Files.write(disk.file(), snapshot);
         load();
         assertThat(node.digest()).isEqualTo(digest);
         assertThat(loaded).hasSize(1);
-        assertThat(loaded.getFirst().position()).contains(PLACE);
+        assertThat(loaded.getFirst().position()).contains(POSITION);
         assertThat(node.core.dataset().state().isLoading()).isFalse();
         assertThat(disk.info()).contains("loading:0", "rdb_last_load_keys_loaded:30000");
         assertThat(node.logged)
@@ -105,11 +105,11 @@ final class RdbStartupLoaderTest {
     }
 
     @Test
-    void works_in_slices_so_that_others_can_be_told() throws IOException {
+    void loads_in_slices_so_that_clients_get_replies() throws IOException {
         Files.write(disk.file(), snapshot);
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 64 * 1024L);
         start.begin(true, listener);
-        turn();
+        runIteration();
         assertThat(node.core.dataset().state().isLoading()).isTrue();
         assertThat(loaded).isEmpty();
         assertThat(disk.info()).contains("loading:1", "loading_total_bytes:" + snapshot.length);
@@ -129,7 +129,7 @@ final class RdbStartupLoaderTest {
         byte[] half = Arrays.copyOf(snapshot, snapshot.length / 2);
         Files.write(disk.file(), half);
         load();
-        assertThat(heard).containsExactly("exit 1");
+        assertThat(events).containsExactly("exit 1");
         assertThat(loaded).isEmpty();
         assertThat(node.logged.getLast())
                 .startsWith("Internal error in RDB " + disk.file() + ", offset ")
@@ -143,7 +143,7 @@ final class RdbStartupLoaderTest {
         snapshot[snapshot.length - 1] ^= 1;
         Files.write(disk.file(), snapshot);
         load();
-        assertThat(heard).containsExactly("exit 1");
+        assertThat(events).containsExactly("exit 1");
         assertThat(node.logged.getLast()).contains("expected checksum ").contains("CRC error");
     }
 
@@ -151,7 +151,7 @@ final class RdbStartupLoaderTest {
     void an_empty_file_ends_the_process() throws IOException {
         Files.write(disk.file(), new byte[0]);
         load();
-        assertThat(heard).containsExactly("exit 1");
+        assertThat(events).containsExactly("exit 1");
         assertThat(node.logged.getLast()).contains("offset 0: expected more bytes");
     }
 
@@ -159,7 +159,7 @@ final class RdbStartupLoaderTest {
     void a_file_that_can_not_be_read_ends_the_process() throws IOException {
         Files.createDirectory(disk.file());
         load();
-        assertThat(heard).containsExactly("exit 1");
+        assertThat(events).containsExactly("exit 1");
         assertThat(node.logged.getLast())
                 .isEqualTo("Fatal error loading the DB: can't read " + disk.file() + ": Is a directory. Exiting.");
     }
@@ -173,19 +173,19 @@ final class RdbStartupLoaderTest {
         Files.write(disk.file(), before.snapshot(RdbMetadataSource.NONE));
         node.settings.set(Directives.KEY_LOAD_DELAY_MICROS, 1000L);
         start.begin(true, listener);
-        turn();
-        turn();
+        runIteration();
+        runIteration();
         assertThat(start.nanosUntilNextRun(node.clock.nanos())).isBetween(1L, 1_000_000L);
         for (int millis = 0; millis < 60; millis += 10) {
             node.clock.advanceMillis(10);
-            turn();
+            runIteration();
         }
         assertThat(loaded).hasSize(1);
         assertThat(node.digest()).isEqualTo(before.digest());
     }
 
     @Test
-    void data_that_does_not_fit_is_tried_again_after_pauses_that_grow() throws IOException {
+    void data_that_does_not_fit_is_retried_with_backoff() throws IOException {
         Files.write(disk.file(), snapshot);
         Memory memory = node.core.dataset().keyspace().memory();
         int obstacle = memory.allocate(memory.capacity() - (1 << 20));
@@ -193,11 +193,11 @@ final class RdbStartupLoaderTest {
         start.begin(true, listener);
         for (int second = 0; second < 20; second++) {
             for (int i = 0; i < 10; i++) {
-                turn();
+                runIteration();
             }
             node.clock.advanceMillis(1000);
         }
-        assertThat(heard).isEmpty();
+        assertThat(events).isEmpty();
         assertThat(node.core.dataset().state().isLoading()).isTrue();
         assertThat(node.core.dataset().keyspace().size()).isZero();
         assertThat(node.logged.stream().filter(line -> line.startsWith("Can't load ")))
@@ -212,7 +212,7 @@ final class RdbStartupLoaderTest {
         memory.free(obstacle);
         node.clock.advanceMillis(300_000);
         for (int i = 0; i < 1000 && loaded.isEmpty(); i++) {
-            turn();
+            runIteration();
         }
         assertThat(node.digest()).isEqualTo(digest);
         assertThat(node.core.dataset().state().isLoading()).isFalse();

@@ -14,7 +14,7 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ public final class SnapshotFixture {
     public final SnapshotLoads loads;
 
     /// Runs snapshot jobs under the test's control. Their pauses advance the fake clock.
-    public final WalksInTurns walks = new WalksInTurns(clock::advanceNanos);
+    public final ManualSnapshotExecutor snapshotRunner = new ManualSnapshotExecutor(clock::advanceNanos);
 
     public SnapshotFixture() {
         this(new Random(1), new Settings());
@@ -101,21 +101,21 @@ public final class SnapshotFixture {
 
     /// Returns an RDB snapshot of the current data.
     public byte[] snapshot(RdbMetadataSource facts) {
-        Collected target = new Collected();
-        WalksInTurns.finish(walk(facts, core.dataset().keyspace().reader(), target));
+        RecordingTarget target = new RecordingTarget();
+        ManualSnapshotExecutor.finish(newJob(facts, core.dataset().keyspace().reader(), target));
         return target.bytes();
     }
 
     /// Creates a snapshot job without starting it.
-    SnapshotJob walk(RdbMetadataSource facts, KeyspaceReader keyspace, SnapshotTarget target) {
-        return new SnapshotJob(keyspace, SnapshotScheduler.writer(core.env().settings(), core.env().clock(), core.dataset(), facts), target, walks, () -> {});
+    SnapshotJob newJob(RdbMetadataSource facts, KeyspaceReader keyspace, SnapshotTarget target) {
+        return new SnapshotJob(keyspace, SnapshotScheduler.writer(core.env().settings(), core.env().clock(), core.dataset(), facts), target, snapshotRunner, () -> {});
     }
 
     /// Loads a snapshot into the keyspace, which must be empty.
     public SnapshotLoad load(byte[] snapshot, boolean dropsExpired) {
         SnapshotLoad load = loads.load(
                 new SnapshotLoad.Mode(false, dropsExpired, false, snapshot.length),
-                new GivenBlocks(snapshot),
+                new InMemorySnapshotBlocks(snapshot),
                 new SnapshotLoad.Listener() {});
         return loaded(load);
     }
@@ -123,7 +123,7 @@ public final class SnapshotFixture {
     /// Runs slices of the load until it ends.
     static SnapshotLoad loaded(SnapshotLoad load) {
         while (load.runSlice() == SnapshotLoad.State.LOADING) {
-            assertThat(load.wantsTurnWithinNanos(0))
+            assertThat(load.nanosUntilNextRun(0))
                     .as("a load with all bytes at hand")
                     .isZero();
         }
@@ -140,7 +140,7 @@ public final class SnapshotFixture {
 
     /// A clock that advances only on request, and by 1 microsecond on each monotonic read.
     public static final class FakeClock implements Clock {
-        private static final long NANOS_A_LOOK = 1000;
+        private static final long NANOS_PER_READ = 1000;
 
         private long nanos = 1_000_000_000L;
 
@@ -151,7 +151,7 @@ public final class SnapshotFixture {
 
         @Override
         public long nanos() {
-            nanos += NANOS_A_LOOK;
+            nanos += NANOS_PER_READ;
             return nanos;
         }
 
@@ -165,7 +165,7 @@ public final class SnapshotFixture {
     }
 
     /// A snapshot target that records all bytes and calls.
-    static class Collected implements SnapshotTarget {
+    static class RecordingTarget implements SnapshotTarget {
         private final ByteArrayOutputStream content = new ByteArrayOutputStream();
         final List<String> calls = new ArrayList<>();
 

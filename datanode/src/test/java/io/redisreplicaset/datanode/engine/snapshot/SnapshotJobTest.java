@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture.Collected;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture.RecordingTarget;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotJob.End;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotJob.Stage;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.HashValue;
@@ -28,10 +28,10 @@ final class SnapshotJobTest {
 
     private final SnapshotFixture node = new SnapshotFixture();
 
-    private static SnapshotJob begin(SnapshotFixture node, Collected target) {
+    private static SnapshotJob begin(SnapshotFixture node, RecordingTarget target) {
         KeyspaceReader instant =
                 new KeyspaceReader(node.core.dataset().keyspace().memory().beginSnapshot(BUDGET));
-        return node.walk(RdbMetadataSource.NONE, instant, target);
+        return node.newJob(RdbMetadataSource.NONE, instant, target);
     }
 
     @Test
@@ -105,7 +105,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void tells_where_in_which_history_it_stands() {
+    void records_the_replication_id_and_offset() {
         ReplicationPosition position = new ReplicationPosition(new ReplicationId("ab".repeat(20)), 12345, 7);
         byte[] snapshot = node.snapshot(facts(Optional.of(position), Optional.of("set-1 4 aa,bb 2 1")));
 
@@ -118,7 +118,7 @@ final class SnapshotJobTest {
     }
 
     @Test
-    void tells_no_place_where_no_history_is_kept() {
+    void records_no_offset_without_a_replication_stream() {
         RdbMetadata facts = new SnapshotFixture()
                 .load(node.snapshot(RdbMetadataSource.NONE), true)
                 .metadata();
@@ -136,13 +136,13 @@ final class SnapshotJobTest {
                 busy.change(random);
             }
             String wanted = busy.digest();
-            Collected target = new Collected();
-            SnapshotJob walk = begin(busy, target);
-            while (walk.stage() != Stage.OVER) {
+            RecordingTarget target = new RecordingTarget();
+            SnapshotJob snapshotJob = begin(busy, target);
+            while (snapshotJob.stage() != Stage.OVER) {
                 for (int i = random.nextInt(500); i > 0; i--) {
                     busy.change(random);
                 }
-                walk.step();
+                snapshotJob.step();
             }
             busy.core.dataset().keyspace().memory().endSnapshot();
 
@@ -161,81 +161,81 @@ final class SnapshotJobTest {
     @Test
     void writes_a_block_a_step() {
         fill();
-        Collected target = new Collected();
-        SnapshotJob walk = begin(node, target);
-        WalksInTurns.write(walk, 2);
-        assertThat(walk.stage()).isEqualTo(Stage.READING);
-        assertThat(walk.keysWritten()).isBetween(2000L, 19_000L);
+        RecordingTarget target = new RecordingTarget();
+        SnapshotJob snapshotJob = begin(node, target);
+        ManualSnapshotExecutor.write(snapshotJob, 2);
+        assertThat(snapshotJob.stage()).isEqualTo(Stage.READING);
+        assertThat(snapshotJob.keysWritten()).isBetween(2000L, 19_000L);
         assertThat(target.bytes().length).isBetween(500_000, 600_000);
 
-        WalksInTurns.finish(walk);
+        ManualSnapshotExecutor.finish(snapshotJob);
 
-        assertThat(walk.stage()).isEqualTo(Stage.OVER);
-        assertThat(walk.end()).isEqualTo(new End.Complete());
-        assertThat(walk.keysWritten()).isEqualTo(20_000);
+        assertThat(snapshotJob.stage()).isEqualTo(Stage.OVER);
+        assertThat(snapshotJob.end()).isEqualTo(new End.Complete());
+        assertThat(snapshotJob.keysWritten()).isEqualTo(20_000);
         assertThat(target.calls).containsExactly("begin", "end");
     }
 
     @Test
     void a_long_value_goes_out_in_pieces() {
         node.set(0, "long", "x".repeat(3_000_000));
-        SnapshotJob walk = begin(node, new Collected());
-        WalksInTurns.write(walk, 1);
-        assertThat(walk.stage()).isEqualTo(Stage.READING);
-        assertThat(walk.progress()).isEqualTo(1);
-        WalksInTurns.finish(walk);
-        assertThat(walk.progress()).isGreaterThan(10);
+        SnapshotJob snapshotJob = begin(node, new RecordingTarget());
+        ManualSnapshotExecutor.write(snapshotJob, 1);
+        assertThat(snapshotJob.stage()).isEqualTo(Stage.READING);
+        assertThat(snapshotJob.progress()).isEqualTo(1);
+        ManualSnapshotExecutor.finish(snapshotJob);
+        assertThat(snapshotJob.progress()).isGreaterThan(10);
     }
 
     @Test
     void removes_what_it_wrote_when_the_data_are_taken_away() {
         fill();
-        Collected target = new Collected();
-        SnapshotJob walk = begin(node, target);
-        WalksInTurns.write(walk, 1);
+        RecordingTarget target = new RecordingTarget();
+        SnapshotJob snapshotJob = begin(node, target);
+        ManualSnapshotExecutor.write(snapshotJob, 1);
         node.core.dataset().keyspace().memory().endSnapshot();
-        WalksInTurns.finish(walk);
-        assertThat(walk.end()).isEqualTo(new End.Aborted());
+        ManualSnapshotExecutor.finish(snapshotJob);
+        assertThat(snapshotJob.end()).isEqualTo(new End.Aborted());
         assertThat(target.calls).containsExactly("begin", "discard");
     }
 
     @Test
     void writes_nothing_once_it_is_cancelled() {
-        Collected target = new Collected();
-        SnapshotJob walk = begin(node, target);
-        walk.cancel();
-        WalksInTurns.finish(walk);
-        assertThat(walk.stage()).isEqualTo(Stage.OVER);
-        assertThat(walk.end()).isEqualTo(new End.Aborted());
+        RecordingTarget target = new RecordingTarget();
+        SnapshotJob snapshotJob = begin(node, target);
+        snapshotJob.cancel();
+        ManualSnapshotExecutor.finish(snapshotJob);
+        assertThat(snapshotJob.stage()).isEqualTo(Stage.OVER);
+        assertThat(snapshotJob.end()).isEqualTo(new End.Aborted());
         assertThat(target.bytes()).isEmpty();
         assertThat(target.calls).containsExactly("discard");
     }
 
     @Test
-    void tells_what_the_disk_refuses() {
+    void reports_a_write_error() {
         IOException full = new IOException("No space left on device");
-        SnapshotJob walk = begin(node, new Collected() {
+        SnapshotJob snapshotJob = begin(node, new RecordingTarget() {
             @Override
             public void write(byte[] bytes, int length) throws IOException {
                 throw full;
             }
         });
-        WalksInTurns.finish(walk);
-        assertThat(walk.end()).isEqualTo(new End.IoFailure(full));
+        ManualSnapshotExecutor.finish(snapshotJob);
+        assertThat(snapshotJob.end()).isEqualTo(new End.IoFailure(full));
     }
 
     @Test
-    void pauses_between_keys_as_long_as_it_is_told() {
+    void pauses_between_keys_for_the_configured_delay() {
         node.set(0, "a", "1");
         node.set(0, "b", "2");
-        SnapshotJob walk = begin(node, new Collected());
-        walk.keyDelay(3_000_000_000L);
+        SnapshotJob snapshotJob = begin(node, new RecordingTarget());
+        snapshotJob.keyDelay(3_000_000_000L);
         long before = node.clock.nanos();
-        WalksInTurns.finish(walk);
+        ManualSnapshotExecutor.finish(snapshotJob);
         assertThat(node.clock.nanos() - before).isBetween(6_000_000_000L, 6_100_000_000L);
         // The job sleeps in short intervals, so that it notices when the delay is removed or the job is cancelled.
-        assertThat(node.walks.longestPauseNanos).isEqualTo(10_000_000);
-        assertThat(walk.progress()).isGreaterThan(600);
+        assertThat(node.snapshotRunner.longestPauseNanos).isEqualTo(10_000_000);
+        assertThat(snapshotJob.progress()).isGreaterThan(600);
     }
 
     private static StoredKey entry(Database database, String key) {

@@ -19,16 +19,16 @@ final class SnapshotLoadTest {
 
     private final SnapshotFixture master = new SnapshotFixture();
     private final SnapshotFixture node = new SnapshotFixture();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final SnapshotLoad.Listener listener = new SnapshotLoad.Listener() {
         @Override
         public void began(RdbMetadata facts) {
-            heard.add("began");
+            events.add("began");
         }
 
         @Override
         public void expired(int database, byte[] key) {
-            heard.add("expired " + database + "/" + new String(key, java.nio.charset.StandardCharsets.US_ASCII));
+            events.add("expired " + database + "/" + new String(key, java.nio.charset.StandardCharsets.US_ASCII));
         }
     };
     private byte[] snapshot = new byte[0];
@@ -43,13 +43,13 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void a_master_leaves_expired_keys_out_and_tells_which() {
+    void a_master_skips_expired_keys_and_reports_them() {
         SnapshotLoad load = load(IN_PLACE, snapshot);
         assertThat(load.state()).isEqualTo(State.LOADED);
         assertThat(load.keysLoaded()).isEqualTo(2);
         assertThat(load.keysExpired()).isEqualTo(1);
         assertThat(node.core.dataset().keyspace().size()).isEqualTo(2);
-        assertThat(heard).containsExactly("began", "expired 0/old");
+        assertThat(events).containsExactly("began", "expired 0/old");
     }
 
     @Test
@@ -105,12 +105,12 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void waits_between_keys_where_it_is_told_to() {
+    void waits_between_keys_if_configured() {
         node.settings.set(Directives.KEY_LOAD_DELAY_MICROS, 1_000_000L);
         SnapshotLoad load = begin(ASIDE);
         for (int i = 0; i < 10 && load.state() == State.LOADING; i++) {
             assertThat(load.runSlice()).isEqualTo(State.LOADING);
-            assertThat(load.wantsTurnWithinNanos(node.clock.nanos())).isBetween(1L, 1_000_000_000L);
+            assertThat(load.nanosUntilNextRun(node.clock.nanos())).isBetween(1L, 1_000_000_000L);
             node.clock.advanceMillis(1000);
             load.runSlice();
         }
@@ -133,14 +133,14 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void tells_how_far_it_is() {
+    void reports_its_progress() {
         for (int i = 0; i < 20_000; i++) {
             master.set(0, "key" + i, "value");
         }
         byte[] large = master.snapshot(RdbMetadataSource.NONE);
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, large.length / 4L);
         SnapshotLoad load =
-                node.loads.load(new Mode(false, true, false, large.length), new GivenBlocks(large), listener);
+                node.loads.load(new Mode(false, true, false, large.length), new InMemorySnapshotBlocks(large), listener);
         assertThat(node.core.dataset().loadProgress().percent()).isZero();
         while (load.bytesLoaded() < large.length / 2) {
             load.runSlice();
@@ -174,7 +174,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void replaces_keys_where_it_is_told_to() {
+    void replaces_keys_when_merging() {
         node.set(0, "a", "mine");
         expire(node, 0, "a", 4102444800000L);
         SnapshotLoad load = load(new Mode(false, true, true, Mode.UNKNOWN_SIZE), snapshot);
@@ -192,7 +192,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void makes_no_room_for_keys_on_the_word_of_a_snapshot() {
+    void does_not_trust_the_declared_key_count() {
         // The RESIZEDB hint of this RDB file declares 2^62 keys.
         byte[] boast = HexBytes.of("5245444953 30303130 FE00 FB 814000000000000000 00 FF 0000000000000000");
         assertThat(load(new Mode(true, true, false, boast.length), boast).state())
@@ -201,7 +201,7 @@ final class SnapshotLoadTest {
     }
 
     @Test
-    void keeps_no_room_for_the_keys_that_it_has_left_out() {
+    void keeps_no_table_capacity_for_skipped_keys() {
         for (int i = 0; i < 20_000; i++) {
             master.set(i % 2 * 4, "over" + i, "x");
             expire(master, i % 2 * 4, "over" + i, master.clock.unixMillis() - 1);
@@ -225,11 +225,11 @@ final class SnapshotLoadTest {
     }
 
     private SnapshotLoad begin(Mode mode) {
-        return node.loads.load(mode, new GivenBlocks(snapshot), listener);
+        return node.loads.load(mode, new InMemorySnapshotBlocks(snapshot), listener);
     }
 
     private SnapshotLoad load(Mode mode, byte[] bytes, int length, int blockBytes) {
-        return SnapshotFixture.loaded(node.loads.load(mode, new GivenBlocks(bytes, length, blockBytes), listener));
+        return SnapshotFixture.loaded(node.loads.load(mode, new InMemorySnapshotBlocks(bytes, length, blockBytes), listener));
     }
 
     private SnapshotLoad load(Mode mode, byte[] bytes) {

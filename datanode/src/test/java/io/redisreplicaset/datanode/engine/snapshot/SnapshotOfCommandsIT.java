@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// main thread wrote at the same point in time: a digest would miss TTLs, consumer groups and functions.
 final class SnapshotOfCommandsIT {
     private static final long SEED = Long.getLong("seed", 1);
-    private static final int MAX_TURNS_BESIDE = 20;
-    private static final int COMMANDS_A_TURN = 25;
+    private static final int MAX_CONCURRENT_ITERATIONS = 20;
+    private static final int COMMANDS_PER_ITERATION = 25;
 
     /// Only every nth snapshot is loaded, because loading it and computing both digests costs far more than writing it.
     private static final int LOADED_EVERY = 25;
@@ -76,50 +76,50 @@ final class SnapshotOfCommandsIT {
                 memory, "rdbcompression no", "list-max-listpack-size 16", "stream-node-max-entries 4");
         RandomWrites writes = new RandomWrites(node, new Random(SEED));
         for (int snapshot = 0; snapshot < snapshots; snapshot++) {
-            byte[] wanted = walk(node, node.core.dataset().keyspace().reader()).get();
+            byte[] wanted = snapshotJob(node, node.core.dataset().keyspace().reader()).get();
             if (snapshot % LOADED_EVERY == 0) {
                 assertThat(digestOf(wanted))
                         .as("seed %d, snapshot %d", SEED, snapshot)
                         .isEqualTo(node.digest());
             }
-            Supplier<byte[]> walk = walk(node, new KeyspaceReader(memory.beginSnapshot(1L << 30)));
-            turn(node, writes); // these writes precede the snapshot job under any thread schedule
-            CompletableFuture<byte[]> written = CompletableFuture.supplyAsync(walk);
-            int turns = 0;
+            Supplier<byte[]> snapshotJob = snapshotJob(node, new KeyspaceReader(memory.beginSnapshot(1L << 30)));
+            runWrites(node, writes); // these writes precede the snapshot job under any thread schedule
+            CompletableFuture<byte[]> written = CompletableFuture.supplyAsync(snapshotJob);
+            int iterations = 0;
             do {
-                turn(node, writes);
-            } while (!written.isDone() && ++turns < MAX_TURNS_BESIDE);
+                runWrites(node, writes);
+            } while (!written.isDone() && ++iterations < MAX_CONCURRENT_ITERATIONS);
 
             assertThat(Arrays.mismatch(written.join(), wanted))
                     .as("first byte that differs, seed %d, snapshot %d", SEED, snapshot)
                     .isEqualTo(-1);
             memory.endSnapshot();
             node.core.dataset().keyspace().beginCompaction(false);
-            node.turn();
+            node.runIteration();
         }
         return writes;
     }
 
-    private static void turn(EngineUnderTest node, RandomWrites writes) {
-        for (int i = 0; i < COMMANDS_A_TURN; i++) {
+    private static void runWrites(EngineUnderTest node, RandomWrites writes) {
+        for (int i = 0; i < COMMANDS_PER_ITERATION; i++) {
             writes.next();
         }
-        node.pass(50);
-        node.history(); // drain the replication stream, which retains unread bytes
+        node.advanceTime(50);
+        node.takePropagated(); // drain the replication stream, which retains unread bytes
     }
 
     /// Writes the RDB header now. The returned supplier writes the keys and returns the snapshot.
-    private static Supplier<byte[]> walk(EngineUnderTest node, KeyspaceReader keyspace) {
-        SnapshotFixture.Collected target = new SnapshotFixture.Collected();
-        SnapshotJob walk = new SnapshotJob(
+    private static Supplier<byte[]> snapshotJob(EngineUnderTest node, KeyspaceReader keyspace) {
+        SnapshotFixture.RecordingTarget target = new SnapshotFixture.RecordingTarget();
+        SnapshotJob snapshotJob = new SnapshotJob(
                 keyspace,
                 SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
                 target,
-                new WalksInTurns(_ -> {}),
+                new ManualSnapshotExecutor(_ -> {}),
                 () -> {});
         return () -> {
-            WalksInTurns.finish(walk);
-            assertThat(walk.end()).isEqualTo(new SnapshotJob.End.Complete());
+            ManualSnapshotExecutor.finish(snapshotJob);
+            assertThat(snapshotJob.end()).isEqualTo(new SnapshotJob.End.Complete());
             return target.bytes();
         };
     }

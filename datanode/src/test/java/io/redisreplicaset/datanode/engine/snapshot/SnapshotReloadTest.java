@@ -45,7 +45,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void what_a_transaction_has_changed_so_far_is_in_the_history_before_it_is_in_the_snapshot() {
+    void pending_writes_of_a_transaction_are_propagated_before_the_snapshot() {
         node.core.writePath().stream().enableBacklog();
         node.core.writePath().propagation().gather(0, SnapshotFixture.bytes("INCR"), SnapshotFixture.bytes("a"));
 
@@ -96,7 +96,7 @@ final class SnapshotReloadTest {
     }
 
     @Test
-    void replicas_hear_of_keys_that_are_left_out_since_their_time_is_over() {
+    void replicas_receive_a_del_for_skipped_expired_keys() {
         node.core.writePath().stream().enableBacklog();
         Database database = node.core.dataset().keyspace().database(0);
         database.expireAt(Objects.requireNonNull(database.find(new byte[] {'a'})), 1);

@@ -21,7 +21,7 @@ final class SnapshotSchedulerTest {
 
     private final SnapshotFixture node = new SnapshotFixture();
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     /// A consumer that joins every snapshot job and records its callbacks.
     private class Listening implements User {
@@ -33,18 +33,18 @@ final class SnapshotSchedulerTest {
 
         @Override
         public boolean joins(SharedSnapshotFile file) {
-            heard.add(name + " joins");
+            events.add(name + " joins");
             return true;
         }
 
         @Override
         public void written() {
-            heard.add(name + " has it");
+            events.add(name + " has it");
         }
 
         @Override
         public void failed(SnapshotFailure why) {
-            heard.add(name + " has none: " + why.reason());
+            events.add(name + " has none: " + why.reason());
         }
     }
 
@@ -54,62 +54,62 @@ final class SnapshotSchedulerTest {
     @BeforeEach
     void two_users_and_some_data() {
         disk = new SnapshotsOnDisk(node, directory);
-        disk.walks.register(one);
-        disk.walks.register(two);
+        disk.scheduler.register(one);
+        disk.scheduler.register(two);
         for (int i = 0; i < 300; i++) {
             node.set(0, "key" + i, "x".repeat(1000));
         }
     }
 
     private void begin() {
-        disk.walks.begin(RdbMetadataSource.NONE);
+        disk.scheduler.begin(RdbMetadataSource.NONE);
     }
 
     @Test
-    void one_walk_serves_all_who_need_a_snapshot_when_it_begins() {
+    void one_job_serves_all_users_that_need_a_snapshot_when_it_begins() {
         begin();
-        assertThat(disk.walks.isIdle()).isFalse();
-        disk.turns(1);
-        assertThat(heard).containsExactly("one joins", "two joins", "one has it", "two has it");
-        assertThat(disk.walks.isIdle()).isTrue();
+        assertThat(disk.scheduler.isIdle()).isFalse();
+        disk.runIterations(1);
+        assertThat(events).containsExactly("one joins", "two joins", "one has it", "two has it");
+        assertThat(disk.scheduler.isIdle()).isTrue();
     }
 
     @Test
-    void no_second_walk_begins_beside_the_first() {
+    void only_one_job_runs_at_a_time() {
         begin();
         assertThatThrownBy(this::begin).isInstanceOf(IllegalStateException.class);
-        assertThat(disk.walks.mayBegin(node.clock.nanos())).isFalse();
+        assertThat(disk.scheduler.mayBegin(node.clock.nanos())).isFalse();
     }
 
     @Test
     void the_memory_is_let_go_as_soon_as_all_keys_are_read() {
         begin();
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isTrue();
-        disk.turns(1);
+        disk.runIterations(1);
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
     }
 
     @Test
-    void a_walk_goes_on_while_anybody_needs_it() throws IOException {
+    void a_job_continues_while_it_has_a_user() throws IOException {
         begin();
-        node.walks.runSome(0);
-        disk.walks.leave(one);
-        assertThat(disk.walks.isIdle()).isFalse();
-        disk.walks.leave(two);
-        assertThat(disk.walks.isIdle()).isTrue();
+        node.snapshotRunner.runSome(0);
+        disk.scheduler.leave(one);
+        assertThat(disk.scheduler.isIdle()).isFalse();
+        disk.scheduler.leave(two);
+        assertThat(disk.scheduler.isIdle()).isTrue();
         assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
-        disk.turns(1);
+        disk.runIterations(1);
         assertThat(disk.temporaries()).isEmpty();
-        assertThat(heard).containsExactly("one joins", "two joins");
+        assertThat(events).containsExactly("one joins", "two joins");
     }
 
     @Test
     void the_next_one_may_begin_at_once_when_one_is_cancelled() {
         begin();
-        disk.walks.cancel("it has to be");
+        disk.scheduler.cancel("it has to be");
         begin();
-        disk.turns(1);
-        assertThat(heard)
+        disk.runIterations(1);
+        assertThat(events)
                 .containsExactly(
                         "one joins",
                         "two joins",
@@ -125,84 +125,84 @@ final class SnapshotSchedulerTest {
     void without_memory_it_ends_and_none_begins_by_itself_for_a_while() {
         begin();
         node.core.dataset().keyspace().memory().prepare(1L << 40);
-        disk.turns(1);
-        assertThat(heard).contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
-        assertThat(disk.walks.isIdle()).isTrue();
-        assertThat(disk.walks.mayBegin(node.clock.nanos())).isFalse();
+        disk.runIterations(1);
+        assertThat(events).contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
+        assertThat(disk.scheduler.isIdle()).isTrue();
+        assertThat(disk.scheduler.mayBegin(node.clock.nanos())).isFalse();
         node.clock.advanceMillis(5000);
-        assertThat(disk.walks.mayBegin(node.clock.nanos())).isTrue();
+        assertThat(disk.scheduler.mayBegin(node.clock.nanos())).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"5, true", "3, false"})
     void the_reader_gives_way_to_clients_until_a_quarter_of_the_budget_is_spent(int part, boolean givesWay) {
         long budget = 30_000_000;
-        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.walks, task -> {}, () -> budget);
-        walks.register(one);
+        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.snapshotRunner, task -> {}, () -> budget);
+        scheduler.register(one);
         node.set(0, "large", "x".repeat((int) (budget / part)));
-        walks.begin(RdbMetadataSource.NONE);
+        scheduler.begin(RdbMetadataSource.NONE);
         node.set(0, "large", "small");
-        walks.endOfIteration(node.clock.nanos());
+        scheduler.endOfIteration(node.clock.nanos());
 
-        node.walks.runSome(1);
+        node.snapshotRunner.runSome(1);
 
-        assertThat(node.walks.timesGivenWay > 0).isEqualTo(givesWay);
+        assertThat(node.snapshotRunner.yieldCount > 0).isEqualTo(givesWay);
     }
 
     @Test
-    void as_the_budget_fills_turns_that_write_are_drawn_out() {
+    void as_the_budget_fills_iterations_that_write_are_throttled() {
         long budget = 300_000;
-        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.walks, task -> {}, () -> budget);
-        walks.register(one);
-        walks.begin(RdbMetadataSource.NONE);
+        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.snapshotRunner, task -> {}, () -> budget);
+        scheduler.register(one);
+        scheduler.begin(RdbMetadataSource.NONE);
         List<Long> helds = new ArrayList<>();
         for (int i = 0; i < 300 && node.core.dataset().keyspace().memory().hasSnapshot(); i++) {
             long held = node.core.dataset().keyspace().memory().heldBySnapshot();
-            node.walks.longestPauseNanos = 0;
-            walks.endOfIteration(node.clock.nanos());
+            node.snapshotRunner.longestPauseNanos = 0;
+            scheduler.endOfIteration(node.clock.nanos());
             if (held <= budget / 2) {
-                assertThat(node.walks.longestPauseNanos).isZero();
+                assertThat(node.snapshotRunner.longestPauseNanos).isZero();
             } else if (held > helds.getLast()) {
-                assertThat(node.walks.longestPauseNanos).isBetween(1L, 1_000_000L);
+                assertThat(node.snapshotRunner.longestPauseNanos).isBetween(1L, 1_000_000L);
             }
             // An event-loop iteration without writes is not throttled.
-            node.walks.longestPauseNanos = 0;
-            walks.endOfIteration(node.clock.nanos());
-            assertThat(node.walks.longestPauseNanos).isZero();
+            node.snapshotRunner.longestPauseNanos = 0;
+            scheduler.endOfIteration(node.clock.nanos());
+            assertThat(node.snapshotRunner.longestPauseNanos).isZero();
             helds.add(held);
             node.set(0, "key" + i, "changed");
         }
         assertThat(node.core.dataset().keyspace().memory().ranOutOfBudget()).isTrue();
-        assertThat(walks.progress().heldBytes()).isEqualTo(budget);
+        assertThat(scheduler.progress().heldBytes()).isEqualTo(budget);
     }
 
     @Test
-    void a_walk_waits_for_those_that_were_given_up_to_notice() {
-        node.walks.isFull = true;
+    void a_job_waits_for_cancelled_jobs_to_stop() {
+        node.snapshotRunner.isFull = true;
         begin();
-        disk.walks.tick(node.clock.nanos());
-        node.walks.isFull = false;
-        disk.walks.tick(node.clock.nanos());
-        disk.turns(1);
-        assertThat(heard).contains("one has it");
+        disk.scheduler.tick(node.clock.nanos());
+        node.snapshotRunner.isFull = false;
+        disk.scheduler.tick(node.clock.nanos());
+        disk.runIterations(1);
+        assertThat(events).contains("one has it");
     }
 
     @Test
     void a_disk_that_holds_all_threads_up_is_named_after_a_while() {
-        node.walks.isFull = true;
+        node.snapshotRunner.isFull = true;
         begin();
         for (int seconds = 0; seconds <= SnapshotStallDetector.LIMIT_SECONDS; seconds++) {
-            assertThat(heard).hasSize(2);
-            disk.walks.tick(node.clock.nanos());
+            assertThat(events).hasSize(2);
+            disk.scheduler.tick(node.clock.nanos());
             node.clock.advanceMillis(1000);
         }
-        disk.walks.tick(node.clock.nanos());
-        assertThat(heard).contains("one has none: the disk is not responding");
+        disk.scheduler.tick(node.clock.nanos());
+        assertThat(events).contains("one has none: the disk is not responding");
     }
 
     @Test
     void a_fault_of_the_second_thread_is_one_of_the_node() {
-        disk.walks.register(new Listening("three") {
+        disk.scheduler.register(new Listening("three") {
             @Override
             public boolean joins(SharedSnapshotFile file) {
                 file.saveAs("\0");
@@ -210,22 +210,22 @@ final class SnapshotSchedulerTest {
             }
         });
         begin();
-        assertThatThrownBy(() -> disk.turns(2))
+        assertThatThrownBy(() -> disk.runIterations(2))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("unexpected exception in the snapshot thread");
     }
 
     @Test
-    void tells_how_far_it_is_and_what_it_costs() {
+    void reports_progress_and_copy_on_write_memory() {
         begin();
-        assertThat(disk.walks.progress()).isEqualTo(new SnapshotScheduler.Progress(0, 300, 0));
+        assertThat(disk.scheduler.progress()).isEqualTo(new SnapshotScheduler.Progress(0, 300, 0));
         node.set(0, "key1", "changed");
-        node.walks.runSome(1);
-        SnapshotScheduler.Progress progress = disk.walks.progress();
+        node.snapshotRunner.runSome(1);
+        SnapshotScheduler.Progress progress = disk.scheduler.progress();
         assertThat(progress.keysWritten()).isEqualTo(300);
         assertThat(progress.heldBytes()).isPositive();
-        disk.turns(1);
-        assertThat(disk.walks.progress()).isEqualTo(SnapshotScheduler.Progress.NONE);
-        assertThat(disk.walks.lastHeldBytes()).isEqualTo(progress.heldBytes());
+        disk.runIterations(1);
+        assertThat(disk.scheduler.progress()).isEqualTo(SnapshotScheduler.Progress.NONE);
+        assertThat(disk.scheduler.lastHeldBytes()).isEqualTo(progress.heldBytes());
     }
 }

@@ -32,19 +32,19 @@ final class SnapshotThreadIT {
             SnapshotFixture node = new SnapshotFixture(random, new Settings(), memory);
             node.settings.set(Directives.DIR, directory.toString());
             SnapshotDisk disk = SnapshotDisk.withThread(tasks::add);
-            SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, new SnapshotThreads(), tasks::add);
-            Snapshots snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), walks, node.loads, RdbMetadataSource.NONE);
+            SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, new SnapshotThreads(), tasks::add);
+            Snapshots snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), scheduler, node.loads, RdbMetadataSource.NONE);
             for (int snapshot = 0; snapshot < SNAPSHOTS; snapshot++) {
                 String wanted = node.digest();
                 snapshots.saveInBackground(false, false);
-                while (!walks.isIdle()) {
+                while (!scheduler.isIdle()) {
                     for (int i = 0; i < 100; i++) {
                         node.change(random);
                     }
                     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                         task.run();
                     }
-                    walks.endOfIteration(node.clock.nanos());
+                    scheduler.endOfIteration(node.clock.nanos());
                 }
                 SnapshotFixture other = new SnapshotFixture();
                 other.load(Files.readAllBytes(directory.resolve("dump.rdb")), false);

@@ -21,7 +21,7 @@ final class SnapshotThrottleTest {
     }
 
     @Test
-    void no_turn_waits_longer_than_a_millisecond() {
+    void no_iteration_waits_longer_than_a_millisecond() {
         assertThat(SnapshotThrottle.of(BUDGET, BUDGET).delayNanos()).isEqualTo(1_000_000);
         assertThat(SnapshotThrottle.of(BUDGET * 2, BUDGET).delayNanos()).isEqualTo(1_000_000);
         assertThat(SnapshotThrottle.of(1, 0).delayNanos()).isEqualTo(1_000_000);

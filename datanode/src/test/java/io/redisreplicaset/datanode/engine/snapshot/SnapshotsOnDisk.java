@@ -3,7 +3,7 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +19,18 @@ public final class SnapshotsOnDisk {
 
     private final SnapshotFixture node;
     private final Path directory;
-    final DiskInTurns worker = new DiskInTurns();
-    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
-    public final SnapshotDisk disk = new SnapshotDisk(worker, ownerTasks::add, PROCESS_ID);
-    public final SnapshotScheduler walks;
+    final ManualDiskWorker worker = new ManualDiskWorker();
+    private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
+    public final SnapshotDisk disk = new SnapshotDisk(worker, mainThreadTasks::add, PROCESS_ID);
+    public final SnapshotScheduler scheduler;
     public final Snapshots snapshots;
 
     public SnapshotsOnDisk(SnapshotFixture node, Path directory) {
         this.node = node;
         this.directory = directory;
         node.settings.set(Directives.DIR, directory.toString());
-        this.walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, node.walks, ownerTasks::add);
-        this.snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), walks, node.loads, RdbMetadataSource.NONE);
+        this.scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, node.snapshotRunner, mainThreadTasks::add);
+        this.snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), scheduler, node.loads, RdbMetadataSource.NONE);
     }
 
     public Path file() {
@@ -49,25 +49,25 @@ public final class SnapshotsOnDisk {
         Files.createSymbolicLink(directory.resolve("temp-" + PROCESS_ID + "-" + number + ".rdb"), Path.of("/dev/full"));
     }
 
-    public void turns(int count) {
+    public void runIterations(int count) {
         for (int i = 0; i < count; i++) {
-            turnsWhileTheDiskIsBusy(1);
-            node.walks.run();
+            runIterationsWithBusyDisk(1);
+            node.snapshotRunner.run();
             worker.run();
         }
-        drain(ownerTasks);
+        drain(mainThreadTasks);
     }
 
-    public void turnsWhileTheDiskIsBusy(int count) {
+    public void runIterationsWithBusyDisk(int count) {
         for (int i = 0; i < count; i++) {
-            drain(ownerTasks);
-            walks.endOfIteration(node.clock.nanos());
+            drain(mainThreadTasks);
+            scheduler.endOfIteration(node.clock.nanos());
             snapshots.endOfIteration(node.clock.nanos());
         }
     }
 
     void tick() {
-        walks.tick(node.clock.nanos());
+        scheduler.tick(node.clock.nanos());
         snapshots.tick(node.clock.nanos());
     }
 

@@ -53,7 +53,7 @@ final class SnapshotsTest {
         write("a", "changed");
         assertThat(disk.info())
                 .contains("rdb_bgsave_in_progress:1", "current_save_keys_total:2", "rdb_current_bgsave_time_sec:0");
-        disk.turns(3);
+        disk.runIterations(3);
         assertThat(disk.info()).contains("rdb_bgsave_in_progress:0", "rdb_changes_since_last_save:1");
         assertThat(disk.loaded()).isEqualTo(before);
         assertThat(node.logged).containsSubsequence("DB saved on disk", "Background saving terminated with success");
@@ -75,7 +75,7 @@ final class SnapshotsTest {
     void a_scheduled_save_begins_when_the_running_one_is_over() {
         disk.snapshots.saveInBackground(false, false);
         assertThat(disk.snapshots.saveInBackground(true, false)).isEqualTo("Background saving scheduled");
-        disk.turns(10);
+        disk.runIterations(10);
         assertThat(disk.info()).contains("rdb_saves:2", "rdb_bgsave_in_progress:0");
     }
 
@@ -83,7 +83,7 @@ final class SnapshotsTest {
     void a_save_asked_for_inside_of_a_transaction_begins_behind_it() throws IOException {
         assertThat(disk.snapshots.saveInBackground(false, true)).isEqualTo("Background saving scheduled");
         write("a", "the rest of the transaction");
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.loaded()).isEqualTo(node.digest());
     }
 
@@ -97,7 +97,7 @@ final class SnapshotsTest {
         disk.tick();
         assertThat(disk.info()).contains("rdb_saves:1");
         assertThat(node.logged).contains("3 changes in 60 seconds. Saving...");
-        disk.turns(5);
+        disk.runIterations(5);
         write("d", "4");
         write("e", "5");
         write("f", "6");
@@ -113,11 +113,11 @@ final class SnapshotsTest {
         node.clock.advanceMillis(2000);
 
         disk.tick();
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.file()).doesNotExist();
 
         node.core.dataset().state().allowOverwritingFiles();
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.file()).exists();
     }
 
@@ -130,7 +130,7 @@ final class SnapshotsTest {
         write("c", "3");
         node.clock.advanceMillis(2000);
         disk.tick();
-        disk.turns(5);
+        disk.runIterations(5);
 
         assertThat(Files.readAllBytes(disk.file())).isEqualTo(old);
         assertThat(disk.info()).contains("rdb_last_bgsave_status:err", "rdb_changes_since_last_save:1");
@@ -141,16 +141,16 @@ final class SnapshotsTest {
         assertThat(disk.info()).contains("rdb_saves:2");
         node.clock.advanceMillis(500);
         disk.tick();
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.info()).contains("rdb_saves:3", "rdb_last_bgsave_status:ok");
         assertThat(disk.snapshots.failedToSave()).isFalse();
     }
 
     @Test
-    void writes_go_on_after_a_failed_save_where_they_are_told_to_or_nobody_wants_saves() throws IOException {
+    void writes_continue_after_a_failed_save_if_configured_or_without_save_points() throws IOException {
         disk.fillUpForSave(1);
         disk.snapshots.saveInBackground(false, false);
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.snapshots.failedToSave()).isFalse();
         node.settings.set(Directives.SAVE, List.of(new SavePoint(1000, 1)));
         assertThat(disk.snapshots.failedToSave()).isTrue();
@@ -171,12 +171,12 @@ final class SnapshotsTest {
     @Test
     void a_save_that_was_given_up_never_takes_the_place_of_a_later_one() throws IOException {
         disk.snapshots.saveInBackground(false, false);
-        node.walks.runSome(0);
+        node.snapshotRunner.runSome(0);
         write("a", "newer");
 
         disk.snapshots.cancelAll("the node is shutting down");
         disk.snapshots.save();
-        disk.turns(3);
+        disk.runIterations(3);
 
         assertThat(disk.loaded()).isEqualTo(node.digest());
         assertThat(disk.temporaries()).isEmpty();
@@ -185,11 +185,11 @@ final class SnapshotsTest {
     @Test
     void flushing_all_data_aborts_a_save_and_leaves_the_changes_counted() throws IOException {
         disk.snapshots.saveInBackground(false, false);
-        node.walks.runSome(0);
+        node.snapshotRunner.runSome(0);
         assertThat(disk.temporaries()).hasSize(1);
         node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
-        disk.turns(2);
+        disk.runIterations(2);
         assertThat(disk.info())
                 .contains(
                         "rdb_bgsave_in_progress:0",
@@ -206,7 +206,7 @@ final class SnapshotsTest {
         disk.snapshots.saveNow();
         node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.loaded()).isEqualTo("0".repeat(40));
     }
 
@@ -225,7 +225,7 @@ final class SnapshotsTest {
                 outcomes.add(why.what());
             }
         };
-        disk.walks.beginFor(
+        disk.scheduler.beginFor(
                 other,
                 SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
                 disk.disk.share(directory.toString()));
@@ -247,12 +247,12 @@ final class SnapshotsTest {
         node.core.diagnostics().stats().dirty++;
 
         assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:1");
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:0");
     }
 
     @Test
-    void whoever_saves_behind_a_flush_is_not_refused_for_the_save_that_nobody_asked_for() throws IOException {
+    void save_is_accepted_during_the_implicit_save_after_a_flush() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
@@ -267,13 +267,13 @@ final class SnapshotsTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "1, false"})
-    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterTurn) throws IOException {
+    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterIteration) throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         for (int i = 0; i < flushes; i++) {
             disk.snapshots.allRemoved();
         }
-        disk.turnsWhileTheDiskIsBusy(isInLaterTurn ? 1 : 0);
+        disk.runIterationsWithBusyDisk(isInLaterIteration ? 1 : 0);
         write("a", "1");
         String asked = node.digest();
 
@@ -281,13 +281,13 @@ final class SnapshotsTest {
 
         assertThatThrownBy(disk.snapshots::saveNow).hasMessageContaining("already in progress");
         write("a", "later");
-        disk.turns(5);
+        disk.runIterations(5);
         assertThat(disk.loaded()).isEqualTo(asked);
         assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:0");
     }
 
     @Test
-    void what_changes_during_a_save_is_told_as_the_memory_it_costs() {
+    void writes_during_a_save_are_reported_as_copy_on_write_memory() {
         for (int i = 0; i < 100; i++) {
             node.set(0, "big" + i, "x".repeat(500));
         }
@@ -297,7 +297,7 @@ final class SnapshotsTest {
             node.set(0, "big" + i, "changed");
         }
         assertThat(disk.infoValue("current_cow_size")).isGreaterThan(8000);
-        disk.turns(2);
+        disk.runIterations(2);
         assertThat(disk.info()).contains("current_cow_size:0", "current_save_keys_processed:0");
         assertThat(disk.infoValue("rdb_last_cow_size")).isGreaterThan(8000);
     }
@@ -308,7 +308,7 @@ final class SnapshotsTest {
         disk.snapshots.saveInBackground(false, false);
         String digest = node.digest();
         node.core.dataset().keyspace().memory().prepare(1L << 40);
-        disk.turns(2);
+        disk.runIterations(2);
         assertThat(disk.info())
                 .contains("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:2");
         assertThat(disk.snapshots.failedToSave()).isFalse();
@@ -319,7 +319,7 @@ final class SnapshotsTest {
         assertThat(disk.info()).contains("rdb_saves:1");
         node.clock.advanceMillis(6000);
         disk.tick();
-        disk.turns(2);
+        disk.runIterations(2);
         assertThat(disk.info()).contains("rdb_saves:2");
         assertThat(disk.loaded()).isEqualTo(digest);
     }
@@ -327,7 +327,7 @@ final class SnapshotsTest {
     @Test
     void a_disk_that_hangs_fails_a_background_save() {
         disk.snapshots.saveInBackground(false, false);
-        node.walks.hangs = true;
+        node.snapshotRunner.hangs = true;
         for (int i = 0; i < 105; i++) {
             node.clock.advanceMillis(100);
             disk.tick();
@@ -338,38 +338,38 @@ final class SnapshotsTest {
 
     @Test
     void a_disk_that_hangs_fails_a_save_that_is_waited_for() {
-        node.walks.hangs = true;
+        node.snapshotRunner.hangs = true;
         assertThatThrownBy(disk.snapshots::save)
                 .isInstanceOf(IOException.class)
                 .hasMessage("the disk has not answered for 10 s");
     }
 
     @Test
-    void a_save_waits_for_the_walk_that_goes_on_for_others() throws IOException {
-        List<String> heard = new ArrayList<>();
-        disk.walks.register(new SnapshotScheduler.User() {
+    void a_save_waits_for_a_snapshot_job_of_other_users() throws IOException {
+        List<String> events = new ArrayList<>();
+        disk.scheduler.register(new SnapshotScheduler.User() {
             @Override
             public boolean joins(SharedSnapshotFile file) {
-                return heard.isEmpty();
+                return events.isEmpty();
             }
 
             @Override
             public void written() {
-                heard.add("written");
+                events.add("written");
             }
 
             @Override
             public void failed(SnapshotFailure why) {
-                heard.add("failed");
+                events.add("failed");
             }
         });
-        disk.walks.begin(RdbMetadataSource.NONE);
+        disk.scheduler.begin(RdbMetadataSource.NONE);
         write("a", "newer");
         assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving scheduled");
 
         disk.snapshots.saveNow();
 
-        assertThat(heard).containsExactly("written");
+        assertThat(events).containsExactly("written");
         assertThat(disk.loaded()).isEqualTo(node.digest());
         assertThat(disk.info()).contains("rdb_saves:1", "rdb_bgsave_in_progress:0");
     }
@@ -399,14 +399,14 @@ final class SnapshotsTest {
     }
 
     @Test
-    void only_a_long_save_tells_the_set_how_far_it_is() {
+    void only_a_long_save_reports_its_progress() {
         disk.snapshots.saveInBackground(false, false);
         assertThat(disk.snapshots.savedPercent()).isEqualTo(100);
 
         node.clock.advanceMillis(Saves.LONG_SAVE_SECONDS * 1000);
         assertThat(disk.snapshots.savedPercent()).isZero();
 
-        disk.turns(3);
+        disk.runIterations(3);
         assertThat(disk.snapshots.savedPercent()).isEqualTo(100);
     }
 }

@@ -33,7 +33,7 @@ final class ImportUnderTest {
     final Map<String, String> answers = new HashMap<>();
 
     private int streamAttempt;
-    private int lineAttempt;
+    private int controlAttempt;
 
     ImportUnderTest(Path directory, String... otherVoters) {
         node = WiredNode.member(directory, "cache-0", "repl-timeout 30");
@@ -41,8 +41,8 @@ final class ImportUnderTest {
     }
 
     /// Sends `REPLICASET SOURCE` with these arguments.
-    String order(String words) {
-        return node.order("SOURCE set-1 1 " + words);
+    String sourceCommand(String words) {
+        return node.coordinatorCommand("SOURCE set-1 1 " + words);
     }
 
     /// @param access the connection settings, one `name value` pair per line
@@ -59,20 +59,20 @@ final class ImportUnderTest {
     /// Sends the source's connection settings to the master, which starts to open both connections.
     void link(String access) {
         streamAttempt = node.upstreams.attempts().size();
-        lineAttempt = streamAttempt + 1;
-        assertThat(order("LINK " + sealed(WiredNode.SET_PASSWORD, access))).doesNotStartWith("-");
+        controlAttempt = streamAttempt + 1;
+        assertThat(sourceCommand("LINK " + sealed(WiredNode.SET_PASSWORD, access))).doesNotStartWith("-");
     }
 
     /// Completes a full sync: the set holds the source's key `k` at offset 100, and both connections are idle.
     void follow() {
-        order("BEGIN");
+        sourceCommand("BEGIN");
         link(ACCESS);
         line().opens();
         answer(); // the login
         answer(); // the first once-per-second INFO poll
-        stream().shakesHands();
-        stream().givesCopy(id, offset, "k");
-        assertThat(stream().heard()).containsExactly("REPLCONF ACK 100");
+        stream().completesHandshake();
+        stream().sendsFullSync(id, offset, "k");
+        assertThat(stream().takeRequests()).containsExactly("REPLCONF ACK 100");
     }
 
     FakeUpstream stream() {
@@ -80,7 +80,7 @@ final class ImportUnderTest {
     }
 
     FakeUpstream line() {
-        return node.upstreams.attempts().get(lineAttempt);
+        return node.upstreams.attempts().get(controlAttempt);
     }
 
     /// Advances the source's offset and sends the commands on its replication stream.
@@ -93,12 +93,12 @@ final class ImportUnderTest {
     /// @return the master's sync request
     String acceptStream() {
         streamAttempt = node.upstreams.attempts().size() - 1;
-        return stream().shakesHands();
+        return stream().completesHandshake();
     }
 
     /// Accepts the master's new control connection.
-    void acceptLine() {
-        lineAttempt = node.upstreams.attempts().size() - 1;
+    void acceptControlConnection() {
+        controlAttempt = node.upstreams.attempts().size() - 1;
         line().opens();
     }
 
@@ -106,9 +106,9 @@ final class ImportUnderTest {
     ///
     /// @return those requests, without INFO
     List<String> answer() {
-        List<String> requests = line().heard();
+        List<String> requests = line().takeRequests();
         assertThat(requests).endsWith("INFO replication");
-        line().says(requests.stream().map(this::answerTo).toArray(String[]::new));
+        line().sendsLines(requests.stream().map(this::answerTo).toArray(String[]::new));
         return requests.stream().filter(each -> !each.startsWith("INFO ")).toList();
     }
 

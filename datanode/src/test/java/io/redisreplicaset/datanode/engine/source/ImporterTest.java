@@ -33,17 +33,17 @@ final class ImporterTest {
     // ------------------------------------------------------------------ REPLICASET commands
 
     @Test
-    void data_are_given_up_only_by_their_name_and_stay_until_the_copy_is_whole() {
+    void data_is_replaced_only_if_named_and_is_kept_until_the_full_sync_completes() {
         node.ask("SET own 1");
 
-        assertThat(source.order("BEGIN")).startsWith("-HOLDSDATA ");
-        assertThat(source.order("REPLACE 00000000")).startsWith("-OTHERDATA ");
+        assertThat(source.sourceCommand("BEGIN")).startsWith("-HOLDSDATA ");
+        assertThat(source.sourceCommand("REPLACE 00000000")).startsWith("-OTHERDATA ");
         assertThat(node.ask("SET own 2")).isEqualTo("+OK");
-        source.order("REPLACE " + dataName());
+        source.sourceCommand("REPLACE " + dataName());
         source.link(ImportUnderTest.ACCESS);
-        source.stream().shakesHands();
+        source.stream().completesHandshake();
         String snapshot = FakeUpstream.snapshotWith("k");
-        source.stream().says("+FULLRESYNC " + ID + " 100", "$" + snapshot.length());
+        source.stream().sendsLines("+FULLRESYNC " + ID + " 100", "$" + snapshot.length());
         source.stream().sends(snapshot.substring(0, 20));
 
         assertThat(node.ask("SET own 3")).startsWith("-READONLY ");
@@ -53,46 +53,46 @@ final class ImporterTest {
     }
 
     @Test
-    void an_order_that_is_foreign_or_unfit_connects_to_nobody() {
-        source.order("BEGIN");
+    void a_foreign_or_invalid_command_opens_no_connection() {
+        source.sourceCommand("BEGIN");
         String good = ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS);
 
-        assertThat(node.order("SOURCE set-1 2 LINK " + good)).startsWith("-NOTMASTER ");
-        assertThat(source.order("LINK " + ImportUnderTest.sealed("another", ImportUnderTest.ACCESS)))
+        assertThat(node.coordinatorCommand("SOURCE set-1 2 LINK " + good)).startsWith("-NOTMASTER ");
+        assertThat(source.sourceCommand("LINK " + ImportUnderTest.sealed("another", ImportUnderTest.ACCESS)))
                 .startsWith("-ERR the source's connection settings are not sealed");
-        assertThat(source.order("LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, "host h\nport 0")))
+        assertThat(source.sourceCommand("LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, "host h\nport 0")))
                 .startsWith("-BADSOURCE port");
-        assertThat(source.order("LINK")).isEqualTo("-ERR syntax error");
-        assertThat(source.order("CUTOVER safe")).startsWith("-NOSOURCE ");
+        assertThat(source.sourceCommand("LINK")).isEqualTo("-ERR syntax error");
+        assertThat(source.sourceCommand("CUTOVER safe")).startsWith("-NOSOURCE ");
         assertThat(node.upstreams.attempts()).isEmpty();
     }
 
     @Test
     void both_connections_log_in_and_the_stream_names_no_port_that_a_sentinel_could_promote() {
-        source.order("BEGIN");
+        source.sourceCommand("BEGIN");
 
         source.link(ImportUnderTest.ACCESS + "\nuser copier\npassword secret");
         source.line().opens();
         source.stream().opens();
-        source.stream().says("+PONG");
+        source.stream().sendsLines("+PONG");
 
         assertThat(source.stream().remoteAddress()).isEqualTo("source.example:6380");
-        assertThat(source.line().heard()).containsExactly("AUTH copier secret", "INFO replicaset", "INFO replication");
-        assertThat(source.stream().heard()).startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
+        assertThat(source.line().takeRequests()).containsExactly("AUTH copier secret", "INFO replicaset", "INFO replication");
+        assertThat(source.stream().takeRequests()).startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
     }
 
     @Test
-    void the_same_orders_again_change_nothing_and_another_access_goes_on_over_new_connections() {
+    void repeated_commands_change_nothing_and_new_settings_resume_over_new_connections() {
         source.follow();
         List<FakeUpstream> first = node.upstreams.attempts();
 
-        source.order("BEGIN");
-        source.order("LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
+        source.sourceCommand("BEGIN");
+        source.sourceCommand("LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
         assertThat(first).noneMatch(FakeUpstream::isOver);
         source.link(ImportUnderTest.ACCESS.replace("first", "second"));
 
         assertThat(first).allMatch(FakeUpstream::isOver);
-        assertThat(source.stream().shakesHands()).isEqualTo("PSYNC " + ID + " 101");
+        assertThat(source.stream().completesHandshake()).isEqualTo("PSYNC " + ID + " 101");
         assertThat(node.status("sourceToken")).isEqualTo("second");
     }
 
@@ -100,8 +100,8 @@ final class ImporterTest {
     void without_its_link_the_set_keeps_its_data_and_stays_closed() {
         source.follow();
 
-        source.order("UNLINK");
-        node.pass(2000);
+        source.sourceCommand("UNLINK");
+        node.advance(2000);
 
         assertThat(node.upstreams.attempts()).hasSize(2).allMatch(FakeUpstream::isOver);
         assertThat(node.ask("GET k")).isEqualTo("\"copied\"");
@@ -109,20 +109,20 @@ final class ImporterTest {
     }
 
     @Test
-    void a_later_mastership_waits_to_be_told_the_way_again_and_goes_on_from_the_same_place() {
+    void a_later_mastership_waits_for_a_new_link_command_and_resumes_at_the_same_offset() {
         source.follow();
         source.write("SET n 1");
 
         node.promote(2);
-        node.pass(2000);
+        node.advance(2000);
         assertThat(node.upstreams.attempts()).hasSize(2).allMatch(FakeUpstream::isOver);
-        node.order("SOURCE set-1 2 LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
+        node.coordinatorCommand("SOURCE set-1 2 LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
 
-        assertThat(node.upstreams.attempts().get(2).shakesHands()).isEqualTo("PSYNC " + ID + " " + (source.offset + 1));
+        assertThat(node.upstreams.attempts().get(2).completesHandshake()).isEqualTo("PSYNC " + ID + " " + (source.offset + 1));
     }
 
     @Test
-    void a_set_yields_its_writes_only_while_somebody_follows_it() {
+    void a_set_yields_its_writes_only_while_another_set_follows_it() {
         assertThat(node.ask("REPLICASET YIELD")).isEqualTo("-ERR No other set follows this one");
         FakeReplica.online(node, 0);
 
@@ -134,14 +134,14 @@ final class ImporterTest {
     // ------------------------------------------------------------------ replication stream
 
     @Test
-    void a_copy_of_the_source_begins_another_history_which_the_replicas_must_copy_in_turn() {
+    void a_full_sync_from_the_source_changes_the_replication_id_and_disconnects_replicas() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         String id = node.replicationId();
         long offset = node.offset();
 
         source.follow();
 
-        assertThat(replica.client.isGone()).isTrue();
+        assertThat(replica.client.isDisconnected()).isTrue();
         assertThat(node.replicationId()).isNotIn(id, ID);
         assertThat(node.offset()).isGreaterThan(offset);
         assertThat(node.status("sourceStage")).isEqualTo("following");
@@ -153,10 +153,10 @@ final class ImporterTest {
         FakeReplica replica = FakeReplica.online(node, 7002);
 
         source.write("select 2", "set n 1", "PING");
-        node.pass(1000);
+        node.advance(1000);
 
         assertThat(replica.stream()).containsExactly("select 2", "set n 1", "PING");
-        assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
+        assertThat(source.stream().takeRequests()).containsExactly("REPLCONF ACK " + source.offset);
     }
 
     /// WAIT and SHUTDOWN on the source block until this ack arrives.
@@ -166,7 +166,7 @@ final class ImporterTest {
 
         source.write("SET n 1", "REPLCONF GETACK *");
 
-        assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
+        assertThat(source.stream().takeRequests()).containsExactly("REPLCONF ACK " + source.offset);
     }
 
     @Test
@@ -175,32 +175,32 @@ final class ImporterTest {
         FakeReplica replica = FakeReplica.online(node, 7002);
 
         source.write("PUBLISH " + HistoryMarker.CHANNEL + " forged");
-        node.pass(1000);
+        node.advance(1000);
 
         assertThat(replica.stream().getFirst()).contains("set-1", "following").doesNotContain("forged");
-        assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
+        assertThat(source.stream().takeRequests()).containsExactly("REPLCONF ACK " + source.offset);
     }
 
     @Test
-    void while_the_source_is_silent_the_replicas_hear_markers_which_do_not_shift_the_place_in_it() {
+    void while_the_source_is_silent_the_replicas_get_markers_that_keep_the_source_offset() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
-        node.pass(11_000);
+        node.advance(11_000);
 
         assertThat(replica.stream()).singleElement().asString().contains("following " + ID + " 100 ");
-        assertThat(source.stream().heard()).containsOnly("REPLCONF ACK 100");
+        assertThat(source.stream().takeRequests()).containsOnly("REPLCONF ACK 100");
     }
 
     @Test
     void a_switchover_holds_the_stream() {
         source.follow();
-        node.order("PAUSE set-1 1000");
+        node.coordinatorCommand("PAUSE set-1 1000");
         long offset = node.offset();
 
         source.write("SET n 1");
         assertThat(node.offset()).isEqualTo(offset);
-        node.order("PAUSE set-1 0");
+        node.coordinatorCommand("PAUSE set-1 0");
 
         assertThat(node.ask("GET n")).isEqualTo("\"1\"");
     }
@@ -212,21 +212,21 @@ final class ImporterTest {
         source.stream().closes();
 
         assertThat(source.acceptStream()).isEqualTo("PSYNC " + ID + " " + (source.offset + 1));
-        source.stream().says("+CONTINUE " + OTHER_ID);
+        source.stream().sendsLines("+CONTINUE " + OTHER_ID);
         source.write("INCR n");
         source.stream().closes();
 
         assertThat(source.acceptStream()).isEqualTo("PSYNC " + OTHER_ID + " " + (source.offset + 1));
-        assertThat(node.client().sendTogether("SELECT 2", "GET n")).isEqualTo("+OK\n\"2\"");
+        assertThat(node.client().sendPipeline("SELECT 2", "GET n")).isEqualTo("+OK\n\"2\"");
     }
 
     @Test
-    void a_command_that_fails_here_reaches_no_replica_and_only_a_copy_leads_on() {
+    void a_command_that_fails_here_reaches_no_replica_and_forces_a_full_sync() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
 
         source.write("LPUSH k x", "SET behind 1");
-        node.pass(100);
+        node.advance(100);
 
         assertThat(replica.stream()).singleElement().asString().contains(" torn ");
         assertThat(node.ask("GET behind")).isEqualTo("nil");
@@ -235,14 +235,14 @@ final class ImporterTest {
     }
 
     @Test
-    void half_a_transaction_makes_the_replicas_copy_the_data_as_they_are() {
+    void half_a_transaction_forces_a_full_sync_of_the_replicas() {
         source.follow();
         FakeReplica replica = FakeReplica.online(node, 7002);
         String id = node.replicationId();
 
         source.write("MULTI", "SET n 1", "LPUSH k x", "EXEC");
 
-        assertThat(replica.client.isGone()).isTrue();
+        assertThat(replica.client.isDisconnected()).isTrue();
         assertThat(node.replicationId()).isNotEqualTo(id);
     }
 
@@ -253,17 +253,17 @@ final class ImporterTest {
         source.stream().closes();
         source.id = OTHER_ID;
         source.acceptStream();
-        source.stream().givesCopy(OTHER_ID, source.offset, "other");
+        source.stream().sendsFullSync(OTHER_ID, source.offset, "other");
     }
 
     @Test
-    void a_source_that_comes_back_with_another_history_replaces_nothing_and_is_not_asked_for_more_copies() {
+    void a_diverged_source_replaces_nothing_and_is_not_asked_for_another_full_sync() {
         source.follow();
 
         sourceComesBack();
-        node.pass(1000);
+        node.advance(1000);
         source.answer();
-        node.pass(3000);
+        node.advance(3000);
 
         assertThat(node.ask("MGET k other")).isEqualTo("[\"copied\", nil]");
         assertThat(node.status("sourceLink")).isEqualTo("diverged");
@@ -271,26 +271,26 @@ final class ImporterTest {
     }
 
     @Test
-    void its_copy_is_taken_once_it_has_told_that_it_went_on_from_what_the_set_holds() {
+    void a_full_sync_is_accepted_once_the_source_reports_that_it_continues_the_sets_stream() {
         source.follow();
         sourceComesBack();
 
         source.moreInfo = "master_replid2:" + ID + "\r\nsecond_repl_offset:101\r\n";
-        node.pass(1000);
+        node.advance(1000);
         source.answer();
         source.acceptStream();
-        source.stream().givesCopy(OTHER_ID, 100, "other");
+        source.stream().sendsFullSync(OTHER_ID, 100, "other");
 
         assertThat(node.ask("MGET k other")).isEqualTo("[nil, \"copied\"]");
     }
 
     @Test
     void a_set_does_not_copy_itself() {
-        source.order("BEGIN");
+        source.sourceCommand("BEGIN");
         source.link(ImportUnderTest.ACCESS);
-        source.stream().shakesHands();
+        source.stream().completesHandshake();
 
-        source.stream().givesCopy(node.replicationId(), node.offset(), "k");
+        source.stream().sendsFullSync(node.replicationId(), node.offset(), "k");
 
         assertThat(source.stream().isOver()).isTrue();
         assertThat(node.status("sourceError")).isEqualTo("the source is this set itself, or a replica of it");
@@ -303,24 +303,24 @@ final class ImporterTest {
         source.follow();
         source.offset += 500;
 
-        node.pass(999);
-        assertThat(source.line().heard()).isEmpty();
-        node.pass(1);
+        node.advance(999);
+        assertThat(source.line().takeRequests()).isEmpty();
+        node.advance(1);
         source.answer();
 
         assertThat(node.status("sourceLagBytes")).isEqualTo("500");
     }
 
     @Test
-    void a_line_that_does_not_answer_is_replaced_while_the_stream_flows() {
+    void a_silent_control_connection_is_replaced_while_the_stream_flows() {
         source.follow();
 
-        node.pass(6000);
+        node.advance(6000);
         assertThat(source.line().isOver()).isFalse();
-        node.pass(100);
+        node.advance(100);
         assertThat(node.status("sourceError")).isEqualTo("source.example:6380 does not answer");
-        node.pass(500);
-        source.acceptLine();
+        node.advance(500);
+        source.acceptControlConnection();
         source.answer();
 
         assertThat(node.status("sourceError")).isEmpty();
@@ -335,8 +335,8 @@ final class ImporterTest {
         "AUTH secret, HTTP/1.1 400, sent an invalid RESP reply",
         "AUTH secret, '+OK\r\n+OK', sent an unexpected reply"
     })
-    void a_line_that_is_of_no_use_is_closed_and_the_status_tells_why(String request, String answer, String why) {
-        source.order("BEGIN");
+    void an_unusable_control_connection_is_closed_and_the_status_reports_why(String request, String answer, String why) {
+        source.sourceCommand("BEGIN");
         source.link(ImportUnderTest.ACCESS + "\npassword secret");
         source.answers.put(request, answer);
 

@@ -47,7 +47,7 @@ final class SourceSessionTest {
 
     /// Runs the cut-over until writes on the source are paused. The last write has not reached the other voter.
     private void reachHolding() {
-        source.order("CUTOVER safe");
+        source.sourceCommand("CUTOVER safe");
         assertThat(source.answer()).containsExactly(SURVEY);
         source.write("SET last 1");
         assertThat(source.answer()).containsExactly(PAUSE);
@@ -96,11 +96,11 @@ final class SourceSessionTest {
     @Test
     void a_source_is_not_paused_for_a_set_that_is_behind() {
         source.offset += 500;
-        source.order("CUTOVER safe");
+        source.sourceCommand("CUTOVER safe");
 
         for (int i = 0; i < 3; i++) {
             assertThat(source.answer()).containsExactly(SURVEY);
-            node.pass(500);
+            node.advance(500);
         }
 
         assertThat(node.status("cutoverNote")).isEqualTo("the set is behind the source");
@@ -110,9 +110,9 @@ final class SourceSessionTest {
     void a_set_that_does_not_catch_up_in_a_second_gives_the_source_its_writes_back() {
         reachHolding();
 
-        node.pass(1000);
-        assertThat(source.line().heard()).isEmpty();
-        node.pass(100);
+        node.advance(1000);
+        assertThat(source.line().takeRequests()).isEmpty();
+        node.advance(100);
 
         assertThat(source.answer()).containsExactly(UNPAUSE);
         assertThat(node.status("cutover")).isEqualTo("failed");
@@ -123,33 +123,33 @@ final class SourceSessionTest {
     void cancel_ends_the_pause_and_the_set_follows_on() {
         reachHolding();
 
-        source.order("CUTOVER cancel");
+        source.sourceCommand("CUTOVER cancel");
         assertThat(source.answer()).containsExactly(UNPAUSE);
         source.write("SET later 1");
         voterCatchesUp();
 
-        assertThat(source.line().heard()).isEmpty();
+        assertThat(source.line().takeRequests()).isEmpty();
         assertThat(node.ask("GET later")).isEqualTo("\"1\"");
         assertIsClosed();
     }
 
     @Test
-    void the_same_order_again_does_not_begin_anew() {
+    void a_repeated_command_does_not_restart_the_cut_over() {
         reachHolding();
 
-        source.order("CUTOVER safe");
+        source.sourceCommand("CUTOVER safe");
 
-        assertThat(source.line().heard()).isEmpty();
+        assertThat(source.line().takeRequests()).isEmpty();
         assertThat(node.status("cutover")).isEqualTo("holding");
     }
 
     @Test
-    void a_line_that_is_lost_in_the_pause_fails_the_attempt_and_the_next_line_ends_the_pause() {
+    void losing_the_control_connection_in_the_pause_fails_the_attempt_and_the_next_unpauses() {
         reachHolding();
 
         source.line().closes();
-        node.pass(500);
-        source.acceptLine();
+        node.advance(500);
+        source.acceptControlConnection();
         source.answer();
 
         assertThat(source.answer()).containsExactly(UNPAUSE);
@@ -162,9 +162,9 @@ final class SourceSessionTest {
         reachFencing();
 
         source.line().closes();
-        node.pass(500);
+        node.advance(500);
         assertIsClosed();
-        source.acceptLine();
+        source.acceptControlConnection();
         source.answer();
         answerFence();
 
@@ -188,19 +188,19 @@ final class SourceSessionTest {
         source.answers.put(
                 SURVEY, RequestText.wire("min-replicas-to-write 1000000").strip());
 
-        source.order("CUTOVER safe");
+        source.sourceCommand("CUTOVER safe");
         source.answer();
         answerFence();
 
         assertIsOpen();
-        assertThat(source.line().heard()).isEmpty();
+        assertThat(source.line().takeRequests()).isEmpty();
     }
 
     @Test
     void a_master_that_is_deposed_in_the_pause_ends_it_and_sets_no_fence() {
         reachHolding();
 
-        node.order("FENCE set-1 2 me");
+        node.coordinatorCommand("FENCE set-1 2 me");
 
         assertThat(source.stream().isOver()).isTrue();
         assertThat(source.answer()).containsExactly(UNPAUSE);
@@ -208,16 +208,16 @@ final class SourceSessionTest {
     }
 
     @Test
-    void an_unfenced_cut_over_waits_for_all_that_the_source_holds_and_tells_it_nothing() {
+    void an_unfenced_cut_over_waits_for_all_that_the_source_holds_and_sends_it_nothing() {
         source.write("SET last 1");
 
-        source.order("CUTOVER unfenced");
+        source.sourceCommand("CUTOVER unfenced");
         assertThat(source.answer()).isEmpty();
         assertIsClosed();
         voterCatchesUp();
 
         assertIsOpen();
-        assertThat(source.line().heard()).isEmpty();
+        assertThat(source.line().takeRequests()).isEmpty();
         assertThat(node.upstreams.attempts()).allMatch(FakeUpstream::isOver);
     }
 
@@ -226,9 +226,9 @@ final class SourceSessionTest {
         source.stream().closes();
         source.line().closes();
 
-        assertThat(source.order("FORCE 00000000")).startsWith("-OTHERDATA ");
+        assertThat(source.sourceCommand("FORCE 00000000")).startsWith("-OTHERDATA ");
         assertIsClosed();
-        source.order("FORCE " + node.replicationId().substring(0, 8));
+        source.sourceCommand("FORCE " + node.replicationId().substring(0, 8));
 
         assertIsOpen();
         assertThat(node.status("cutoverNote")).startsWith("forced");
@@ -236,10 +236,10 @@ final class SourceSessionTest {
     }
 
     @Test
-    void the_first_own_write_tells_the_replicas_its_database_wherever_the_source_left_the_stream() {
+    void the_first_own_write_selects_its_database_wherever_the_source_left_the_stream() {
         FakeReplica replica = FakeReplica.online(node, 7002);
         source.write("SELECT 2", "SET n 1");
-        source.order("FORCE " + node.replicationId().substring(0, 8));
+        source.sourceCommand("FORCE " + node.replicationId().substring(0, 8));
 
         assertIsOpen();
 

@@ -19,7 +19,7 @@ final class FunctionsTest {
 
     /// Makes a second client send these commands once, during a long-running script.
     private void meanwhile(String... lines) {
-        node.clock.nanosALook(1_000_000);
+        node.clock.nanosPerRead(1_000_000);
         boolean[] isOver = {false};
         node.engine.onScriptYield(() -> {
             if (!isOver[0]) {
@@ -46,7 +46,7 @@ final class FunctionsTest {
 
     private String call(String... words) {
         String atOnce = client.send(words);
-        node.turn();
+        node.runIteration();
         return atOnce + client.received();
     }
 
@@ -112,7 +112,7 @@ final class FunctionsTest {
     @Test
     void a_replica_has_the_functions_of_its_master_and_no_others() {
         load("'no-writes'", "return 1");
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
 
         assertThat(load("", "return 2")).isEqualTo("-READONLY You can't write against a read only replica.");
         assertThat(client.send("FUNCTION FLUSH")).startsWith("-READONLY");
@@ -184,18 +184,18 @@ final class FunctionsTest {
     }
 
     @Test
-    void a_restore_that_fails_changes_nothing_and_is_not_told() {
+    void a_failed_restore_changes_nothing_and_is_not_propagated() {
         client.send("FUNCTION", "LOAD", library("a", "f"));
         byte[] dump = dump();
         client.send("FUNCTION", "LOAD", "REPLACE", library("a", "g"));
         client.send("FUNCTION", "LOAD", library("b", "F"));
-        node.history();
+        node.takePropagated();
 
         assertThat(restore(dump, "REPLACE")).isEqualTo("-ERR Function f already exists");
         dump[dump.length - 20] ^= 1;
         assertThat(restore(dump, "FLUSH")).isEqualTo("-ERR DUMP payload version or checksum are wrong");
 
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
         assertThat(List.of(owner("f"), owner("g"))).containsExactly("\"b\"", "\"a\"");
     }
 
@@ -209,9 +209,9 @@ final class FunctionsTest {
     }
 
     @Test
-    void the_history_has_what_changes_functions_and_what_functions_change() {
+    void library_changes_and_function_effects_are_propagated() {
         client.send("SET x x");
-        node.history();
+        node.takePropagated();
         String library = "#!lua name=a\nredis.register_function('f', function() return redis.call('INCR','n') end)";
 
         client.send("FUNCTION", "LOAD", library);
@@ -221,7 +221,7 @@ final class FunctionsTest {
         client.send("FUNCTION DELETE a");
         client.send("FUNCTION FLUSH ASYNC");
 
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsExactly("FUNCTION LOAD " + library, "INCR n", "FUNCTION DELETE a", "FUNCTION FLUSH ASYNC");
     }
 }

@@ -22,13 +22,13 @@ final class CommandReaderTest {
     private final int firstEnd = append(null, FIRST, "SET a " + "x".repeat(100));
     private final int lastEnd = append(FIRST, LAST, "MULTI", "INCR b", "EXEC", "SET c 0123456789");
 
-    private int append(@Nullable AofCommitRecord before, AofCommitRecord seal, String... commands) {
+    private int append(@Nullable AofCommitRecord before, AofCommitRecord commit, String... commands) {
         RespWriter out = new RespWriter();
         out.raw(CommandWriter.timestamp(1_700_000_000));
         for (String command : commands) {
             out.request(Request.of(command.split(" ", -1)));
         }
-        AofCommitWriter.wrapCommands(before, List.of(ByteBuffer.wrap(out.toBytes())), seal, file.size(), file.size())
+        AofCommitWriter.wrapCommands(before, List.of(ByteBuffer.wrap(out.toBytes())), commit, file.size(), file.size())
                 .stream()
                 .map(ByteBuffer::array)
                 .forEach(file::writeBytes);
@@ -48,14 +48,14 @@ final class CommandReaderTest {
     }
 
     @Test
-    void blocks_of_any_size_tell_the_same() throws AofFormatException {
+    void blocks_of_any_size_give_the_same_result() throws AofFormatException {
         for (int size = 1; size <= lastEnd; size++) {
             assertThat(read(file.toByteArray(), lastEnd, size).lastCommit()).contains(LAST);
         }
     }
 
     @Test
-    void a_file_that_is_cut_at_any_byte_is_sound_up_to_its_last_seal() throws AofFormatException {
+    void a_file_that_is_cut_at_any_byte_is_valid_up_to_its_last_commit_record() throws AofFormatException {
         for (int length = 0; length < lastEnd; length++) {
             assertThat(read(file.toByteArray(), length, 64).committedOffset())
                     .isEqualTo(length < firstEnd ? 0 : firstEnd);
@@ -75,7 +75,7 @@ final class CommandReaderTest {
     }
 
     @Test
-    void a_command_that_the_heap_has_no_room_for_is_refused() {
+    void a_command_that_exceeds_the_heap_budget_is_refused() {
         int end = append(LAST, LAST, "SET a " + "x".repeat(2000));
 
         assertThatThrownBy(() -> read(file.toByteArray(), end, 64)).hasMessageContaining("at most 1000 bytes");

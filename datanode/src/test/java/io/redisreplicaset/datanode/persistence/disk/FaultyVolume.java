@@ -74,12 +74,12 @@ public final class FaultyVolume implements Volume {
     }
 
     /// Returns a `SnapshotDisk` backed by this volume.
-    public SnapshotDisk snapshots(DiskWorker worker, Executor owner) {
-        return new SnapshotDisk(this, worker, owner, 4711);
+    public SnapshotDisk snapshots(DiskWorker worker, Executor mainThread) {
+        return new SnapshotDisk(this, worker, mainThread, 4711);
     }
 
     /// Returns the states that a crash could leave now, each as a map from path to content.
-    public Set<Map<Path, String>> remains() {
+    public Set<Map<Path, String>> crashStates() {
         Set<Map<Path, String>> all = new HashSet<>();
         List<Function<Content, String>> losses =
                 List.of(file -> file.now, file -> file.synced, Content::torn, Content::zeroed);
@@ -112,7 +112,7 @@ public final class FaultyVolume implements Volume {
         return all;
     }
 
-    private void ask(String call) throws IOException {
+    private void maybeFail(String call) throws IOException {
         if (refuses.test(call)) {
             throw new IOException("No space left on device");
         }
@@ -120,7 +120,7 @@ public final class FaultyVolume implements Volume {
 
     @Override
     public OpenFile open(Path path) throws IOException {
-        ask("open");
+        maybeFail("open");
         OpenFile file = system.open(path);
         Content content = names.computeIfAbsent(path, _ -> new Content());
         content.now = Files.readString(path, StandardCharsets.ISO_8859_1);
@@ -129,21 +129,21 @@ public final class FaultyVolume implements Volume {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        ask("rename");
+        maybeFail("rename");
         system.rename(from, to);
         names.put(to, Objects.requireNonNullElseGet(names.remove(from), Content::new));
     }
 
     @Override
     public void remove(Path file) throws IOException {
-        ask("remove");
+        maybeFail("remove");
         system.remove(file);
         names.remove(file);
     }
 
     @Override
     public void makeDirectory(Path directory) throws IOException {
-        ask("makeFolder");
+        maybeFail("makeFolder");
         if (!Files.exists(directory)) {
             unsyncedDirectories.add(directory);
             system.makeDirectory(directory);
@@ -152,7 +152,7 @@ public final class FaultyVolume implements Volume {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        ask("syncFolder");
+        maybeFail("syncFolder");
         Predicate<Path> isInside = path -> directory.equals(path.getParent());
         unsyncedDirectories.removeIf(isInside);
         syncedNames.keySet().removeIf(isInside);
@@ -175,7 +175,7 @@ public final class FaultyVolume implements Volume {
         public void write(ByteBuffer bytes, long position) throws IOException {
             int half = bytes.remaining() / 2;
             put(bytes.slice(bytes.position(), half), position);
-            ask("write");
+            maybeFail("write");
             put(bytes.position(bytes.position() + half), position + half);
         }
 
@@ -193,7 +193,7 @@ public final class FaultyVolume implements Volume {
 
         @Override
         public void truncate(long length) throws IOException {
-            ask("truncate");
+            maybeFail("truncate");
             file.truncate(length);
             content.dropped.clear((int) length, content.now.length());
             content.now = content.now.substring(0, (int) length);

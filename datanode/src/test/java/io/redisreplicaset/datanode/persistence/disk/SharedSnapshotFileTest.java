@@ -27,11 +27,11 @@ final class SharedSnapshotFileTest {
     @TempDir
     Path memory = Path.of("");
 
-    private final DiskInTurns worker = new DiskInTurns();
-    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
-    private final SnapshotDisk disk = new SnapshotDisk(worker, ownerTasks::add, PROCESS_ID);
+    private final ManualDiskWorker worker = new ManualDiskWorker();
+    private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
+    private final SnapshotDisk disk = new SnapshotDisk(worker, mainThreadTasks::add, PROCESS_ID);
     private SharedSnapshotFile file = new SharedSnapshotFile(disk, directory, memory);
-    private int news;
+    private int notifications;
 
     @BeforeEach
     void an_old_snapshot() throws IOException {
@@ -66,14 +66,14 @@ final class SharedSnapshotFileTest {
                 read.writeBytes(bytes);
             }
             worker.run();
-            runOwner();
+            runMainThread();
             block = tail.next();
         }
         return read.toByteArray();
     }
 
-    private void runOwner() {
-        for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
+    private void runMainThread() {
+        for (Runnable task = mainThreadTasks.poll(); task != null; task = mainThreadTasks.poll()) {
             task.run();
         }
     }
@@ -126,7 +126,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_folder_that_is_not_there_is_named() {
+    void a_directory_that_is_not_there_is_named() {
         file = new SharedSnapshotFile(disk, directory.resolve("none"), memory);
         assertThatThrownBy(file::begin)
                 .isInstanceOf(IOException.class)
@@ -149,12 +149,12 @@ final class SharedSnapshotFileTest {
 
     @Test
     void replicas_read_it_while_it_is_written_each_at_its_own_pace() throws IOException {
-        SnapshotTail quick = file.tail(() -> news++);
+        SnapshotTail quick = file.tail(() -> notifications++);
         SnapshotTail slow = file.tail(() -> {});
         file.begin();
         write("one ");
-        runOwner();
-        assertThat(news).isEqualTo(1);
+        runMainThread();
+        assertThat(notifications).isEqualTo(1);
         assertThat(read(quick)).asString().isEqualTo("one ");
         write("two");
         assertThat(read(quick)).asString().isEqualTo("two");
@@ -181,7 +181,7 @@ final class SharedSnapshotFileTest {
         file.end();
         assertThat(tail.next()).isNull();
         worker.run();
-        runOwner();
+        runMainThread();
         int blocks = 0;
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         for (ByteBuf block = tail.next(); block != null; block = tail.next()) {
@@ -195,7 +195,7 @@ final class SharedSnapshotFileTest {
     }
 
     @Test
-    void a_full_disk_keeps_no_replica_from_its_copy() throws IOException {
+    void a_full_disk_keeps_no_replica_from_its_full_sync() throws IOException {
         Files.createSymbolicLink(directory.resolve(FIRST), Path.of("/dev/full"));
         SnapshotTail tail = file.tail(() -> {});
         file.saveAs("dump.rdb");
@@ -224,13 +224,13 @@ final class SharedSnapshotFileTest {
 
     @Test
     void nothing_stays_open_when_all_replicas_have_gone() throws IOException {
-        SnapshotTail tail = file.tail(() -> news++);
+        SnapshotTail tail = file.tail(() -> notifications++);
         file.begin();
         tail.close();
         worker.run();
         write("one");
-        runOwner();
-        assertThat(news).isZero();
+        runMainThread();
+        assertThat(notifications).isZero();
         assertThat(tail.next()).isNull();
         file.end();
         assertThat(names(directory)).containsExactly("dump.rdb");

@@ -22,24 +22,24 @@ final class SnapshotCrashTest {
     @TempDir
     Path root = Path.of("");
 
-    private final class Life {
+    private final class Scenario {
         final Path directory = Files.createTempDirectory(root, "life");
         final FaultyVolume volume = new FaultyVolume();
-        final DiskInTurns worker = new DiskInTurns();
+        final ManualDiskWorker worker = new ManualDiskWorker();
         final SnapshotDisk disk = new SnapshotDisk(volume, worker, Runnable::run, 4711);
         int reported;
         int failures;
         int calls;
 
         /// @param refused the number of the call that fails, or 0
-        Life(int refused) throws IOException {
+        Scenario(int refused) throws IOException {
             volume.refuses = _ -> {
                 cutPower();
                 return ++calls == refused;
             };
         }
 
-        Life live(boolean isReceived) throws IOException {
+        Scenario execute(boolean isReceived) throws IOException {
             for (int version = 1; version < VERSIONS.size(); version++) {
                 if (isReceived) {
                     receive(version);
@@ -97,7 +97,7 @@ final class SnapshotCrashTest {
         }
 
         void cutPower() {
-            for (Map<Path, String> files : volume.remains()) {
+            for (Map<Path, String> files : volume.crashStates()) {
                 assertThat(files.getOrDefault(directory.resolve(NAME), VERSIONS.getFirst()))
                         .as("after call %d", calls)
                         .isIn(VERSIONS.subList(reported, VERSIONS.size()));
@@ -113,11 +113,11 @@ final class SnapshotCrashTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void the_snapshot_is_always_whole_and_never_older_than_was_reported(boolean isReceived) throws IOException {
-        Life undisturbed = new Life(0).live(isReceived);
+        Scenario undisturbed = new Scenario(0).execute(isReceived);
         assertThat(undisturbed.reported).isEqualTo(VERSIONS.size() - 1);
 
         for (int call = 1; call <= undisturbed.calls; call++) {
-            assertThat(new Life(call).live(isReceived).failures)
+            assertThat(new Scenario(call).execute(isReceived).failures)
                     .as("call %d is refused", call)
                     .isOne();
         }

@@ -25,29 +25,29 @@ final class SnapshotDiskTest {
     @TempDir
     Path directory = Path.of("");
 
-    private final DiskInTurns worker = new DiskInTurns();
-    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
-    private final SnapshotDisk disk = new SnapshotDisk(worker, ownerTasks::add, PROCESS_ID);
-    private final List<String> heard = new ArrayList<>();
+    private final ManualDiskWorker worker = new ManualDiskWorker();
+    private final Queue<Runnable> mainThreadTasks = new ArrayDeque<>();
+    private final SnapshotDisk disk = new SnapshotDisk(worker, mainThreadTasks::add, PROCESS_ID);
+    private final List<String> events = new ArrayList<>();
     private final BackgroundSnapshotFile.Listener listener = new BackgroundSnapshotFile.Listener() {
         @Override
         public void onWritable() {
-            heard.add("room");
+            events.add("room");
         }
 
         @Override
         public void committed() {
-            heard.add("committed");
+            events.add("committed");
         }
 
         @Override
         public void failed(String reason) {
-            heard.add("failed: " + reason);
+            events.add("failed: " + reason);
         }
     };
 
     @Test
-    void the_owner_hands_blocks_over_without_touching_the_disk() throws IOException {
+    void the_main_thread_hands_blocks_over_without_touching_the_disk() throws IOException {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         file.add(block("new "));
         file.add(block("data"));
@@ -55,14 +55,14 @@ final class SnapshotDiskTest {
         assertThat(names()).isEmpty();
         runDisk();
         assertThat(file()).hasContent("new data");
-        assertThat(heard).isEmpty();
-        runOwner();
-        assertThat(heard).containsExactly("committed");
+        assertThat(events).isEmpty();
+        runMainThread();
+        assertThat(events).containsExactly("committed");
         assertThat(names()).containsExactly("dump.rdb");
     }
 
     @Test
-    void there_is_no_room_while_too_much_waits_for_the_disk() {
+    void a_file_is_not_writable_while_too_much_waits_for_the_disk() {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         int blocks = 0;
         while (file.isWritable()) {
@@ -72,12 +72,12 @@ final class SnapshotDiskTest {
         assertThat(blocks).isEqualTo(4);
         runDisk();
         assertThat(file.isWritable()).isTrue();
-        runOwner();
-        assertThat(heard).containsExactly("room");
+        runMainThread();
+        assertThat(events).containsExactly("room");
     }
 
     @Test
-    void a_failure_in_the_background_is_told_once_and_removes_what_was_written() throws IOException {
+    void a_failure_in_the_background_is_reported_once_and_removes_what_was_written() throws IOException {
         Files.writeString(file(), "old");
         Files.createSymbolicLink(directory.resolve("temp-" + PROCESS_ID + "-1.rdb"), Path.of("/dev/full"));
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
@@ -86,23 +86,23 @@ final class SnapshotDiskTest {
         file.add(second);
         file.commit();
         runDisk();
-        runOwner();
-        assertThat(heard).hasSize(1);
-        assertThat(heard.getFirst()).startsWith("failed: can't write").contains("No space left on device");
+        runMainThread();
+        assertThat(events).hasSize(1);
+        assertThat(events.getFirst()).startsWith("failed: can't write").contains("No space left on device");
         assertThat(second.refCnt()).isZero();
         assertThat(file()).hasContent("old");
         assertThat(names()).containsExactly("dump.rdb");
     }
 
     @Test
-    void a_discarded_background_file_tells_nothing_more() {
+    void a_discarded_background_file_reports_nothing_more() {
         BackgroundSnapshotFile file = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         file.add(block("new"));
         file.commit();
         file.discard();
         runDisk();
-        runOwner();
-        assertThat(heard).isEmpty();
+        runMainThread();
+        assertThat(events).isEmpty();
     }
 
     @Test
@@ -114,14 +114,14 @@ final class SnapshotDiskTest {
         }
         BackgroundSnapshotFile last = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         assertThat(worker.waiting()).isLessThan(200);
-        runOwner();
-        assertThat(heard).containsExactly("failed: the disk is not responding");
+        runMainThread();
+        assertThat(events).containsExactly("failed: the disk is not responding");
         assertThat(last.refusal()).isEqualTo("the disk is not responding");
         runDisk();
         disk.createInBackground(directory.toString(), "dump.rdb", listener).commit();
         runDisk();
-        runOwner();
-        assertThat(heard).endsWith("committed");
+        runMainThread();
+        assertThat(events).endsWith("committed");
     }
 
     @Test
@@ -159,7 +159,7 @@ final class SnapshotDiskTest {
         byte[] content = new byte[12_000_000];
         new Random(1).nextBytes(content);
         Files.write(file(), content);
-        BackgroundSnapshotReader reader = disk.read(directory.toString(), "dump.rdb", () -> heard.add("more"))
+        BackgroundSnapshotReader reader = disk.read(directory.toString(), "dump.rdb", () -> events.add("more"))
                 .orElseThrow();
         assertThat(reader.size()).isEqualTo(content.length);
         assertThat(reader.next()).isNull();
@@ -169,7 +169,7 @@ final class SnapshotDiskTest {
         while (!reader.isOver()) {
             byte[] block = reader.next();
             runDisk();
-            runOwner();
+            runMainThread();
             if (block != null) {
                 arrays.add(block);
                 System.arraycopy(block, 0, read, length, block.length);
@@ -179,11 +179,11 @@ final class SnapshotDiskTest {
         assertThat(read).isEqualTo(content);
         assertThat(arrays.size()).as("arrays for 184 blocks").isLessThan(70);
         assertThat(reader.failure()).isNull();
-        assertThat(heard).hasSizeGreaterThan(2);
+        assertThat(events).hasSizeGreaterThan(2);
     }
 
     @Test
-    void a_file_that_is_not_there_is_none_and_a_folder_in_its_place_is_a_failure() throws IOException {
+    void a_file_that_is_not_there_is_none_and_a_directory_in_its_place_is_a_failure() throws IOException {
         assertThat(disk.read(directory.toString(), "dump.rdb", () -> {})).isEmpty();
         Files.createDirectory(file());
         BackgroundSnapshotReader reader =
@@ -211,8 +211,8 @@ final class SnapshotDiskTest {
         worker.run();
     }
 
-    private void runOwner() {
-        for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
+    private void runMainThread() {
+        for (Runnable task = mainThreadTasks.poll(); task != null; task = mainThreadTasks.poll()) {
             task.run();
         }
     }

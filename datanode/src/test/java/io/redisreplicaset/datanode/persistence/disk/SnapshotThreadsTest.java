@@ -33,7 +33,7 @@ final class SnapshotThreadsTest {
     }
 
     @Test
-    void walks_one_after_the_other() throws IOException {
+    void runs_jobs_one_after_the_other() throws IOException {
         CountDownLatch isSecondThere = new CountDownLatch(1);
         threads.begin(() -> {
             awaitLatch(isSecondThere);
@@ -48,7 +48,7 @@ final class SnapshotThreadsTest {
     /// Each garbage collection makes the main thread wait for all JVM threads, so a low-priority thread would stall it.
     @Test
     @EnabledOnOs(OS.LINUX)
-    void a_walk_has_the_priority_of_the_owner() throws IOException {
+    void a_snapshot_job_has_the_priority_of_the_main_thread() throws IOException {
         threads.begin(() -> endWith(niceness()));
         await(() -> !done.isEmpty());
         assertThat(done).containsExactly(niceness());

@@ -63,14 +63,14 @@ final class DumpPayloadTest {
     }
 
     private static List<String> read(byte[] payload) throws RdbFormatException {
-        Heard heard = new Heard();
-        DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, heard);
-        assertThat(heard.isOver).isTrue();
-        return heard.elements;
+        RecordingVisitor visitor = new RecordingVisitor();
+        DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, visitor);
+        assertThat(visitor.isOver).isTrue();
+        return visitor.elements;
     }
 
     /// A visitor that records the decoded elements.
-    private static final class Heard implements RdbVisitor, RdbVisitor.Elements {
+    private static final class RecordingVisitor implements RdbVisitor, RdbVisitor.Elements {
         final List<String> elements = new ArrayList<>();
         boolean isOver;
 
@@ -157,7 +157,7 @@ final class DumpPayloadTest {
     /// A client can send any bytes with a valid checksum, so malformed input may throw only `RdbFormatException`.
     @ParameterizedTest
     @MethodSource("payloads")
-    void ends_in_no_other_way_than_it_says(Payload payload) {
+    void a_corrupt_payload_throws_only_a_format_exception(Payload payload) {
         int length = payload.bytes.length;
         for (int at = 0; at < length; at++) {
             if (at == DAMAGED_BYTES) {
@@ -174,8 +174,8 @@ final class DumpPayloadTest {
 
     private static void readOrRefuse(byte[] payload, String how) {
         try {
-            Heard heard = new Heard();
-            DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, heard);
+            RecordingVisitor visitor = new RecordingVisitor();
+            DumpPayload.read(ByteBuffer.wrap(payload), Long.MAX_VALUE, visitor);
         } catch (RdbFormatException refused) {
             assertThat(refused.wanted()).as(how).isNotEmpty();
         } catch (RuntimeException | Error other) {

@@ -21,12 +21,12 @@ final class LibrariesPayloadTest {
     }
 
     @Test
-    void gives_back_every_library_packed_or_not() throws RdbFormatException {
+    void gives_back_every_library_compressed_or_not() throws RdbFormatException {
         List<String> sources = List.of("#!lua name=a\n\u0000\u00ff", "-- ".repeat(100_000), "12", "");
 
-        for (boolean packs : new boolean[] {false, true}) {
+        for (boolean compresses : new boolean[] {false, true}) {
             byte[] payload = LibrariesPayload.write(
-                    sources.stream().map(LibrariesPayloadTest::bytes).toList(), packs);
+                    sources.stream().map(LibrariesPayloadTest::bytes).toList(), compresses);
 
             assertThat(LibrariesPayload.isValid(payload)).isTrue();
             assertThat(LibrariesPayload.isOfLibraries(payload)).isTrue();

@@ -15,23 +15,23 @@ final class LzfTest {
     private final Lzf lzf = new Lzf();
 
     @Test
-    void unpacks_literals_and_overlapping_copies() {
+    void decompresses_literals_and_overlapping_copies() {
         // 'a', then 9 more from one byte back: 0 0x61 | 7<<5 9-2-7 0
         byte[] packed = HexFormat.of().parseHex("0061e00000");
-        assertThat(unpacked(packed, packed.length, packed.length)).asString().isEqualTo("aaaaaaaaaa");
+        assertThat(decompressed(packed, packed.length, packed.length)).asString().isEqualTo("aaaaaaaaaa");
     }
 
     @Test
-    void packs_a_run_into_a_handful_of_bytes() {
+    void compresses_a_run_into_a_handful_of_bytes() {
         byte[] run = new byte[264];
         Arrays.fill(run, (byte) 'x');
         assertThat(lzf.compress(run, 0, run.length)).isTrue();
         assertThat(lzf.length()).isLessThan(10);
-        assertThat(unpacked()).isEqualTo(run);
+        assertThat(decompressed()).isEqualTo(run);
     }
 
     @Test
-    void does_not_pack_what_gains_nothing() {
+    void does_not_compress_what_gains_nothing() {
         byte[] noise = new byte[1000];
         new Random(1).nextBytes(noise);
         assertThat(lzf.compress(noise, 0, noise.length)).isFalse();
@@ -40,7 +40,7 @@ final class LzfTest {
     }
 
     @Test
-    void gives_back_whatever_it_packed() {
+    void gives_back_whatever_it_compressed() {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
@@ -50,9 +50,9 @@ final class LzfTest {
             System.arraycopy(text, 0, shifted, offset, text.length);
             if (lzf.compress(shifted, offset, text.length)) {
                 assertThat(lzf.length()).as("seed %d", seed).isLessThanOrEqualTo(text.length - 4);
-                assertThat(unpacked()).as("seed %d, string %d", seed, i).isEqualTo(text);
+                assertThat(decompressed()).as("seed %d, string %d", seed, i).isEqualTo(text);
                 int pieceBytes = LzfDecompressor.MAX_INSTRUCTION_BYTES + random.nextInt(1000);
-                assertThat(unpacked(lzf.compressed(), lzf.length(), pieceBytes))
+                assertThat(decompressed(lzf.compressed(), lzf.length(), pieceBytes))
                         .as("seed %d, string %d in pieces of %d", seed, i, pieceBytes)
                         .isEqualTo(text);
             }
@@ -60,7 +60,7 @@ final class LzfTest {
     }
 
     @Test
-    void packs_a_string_the_same_whatever_came_before() {
+    void compresses_a_string_the_same_whatever_came_before() {
         byte[] text = "one two three one two three one two three".getBytes(StandardCharsets.US_ASCII);
         assertThat(lzf.compress(text, 0, text.length)).isTrue();
         byte[] first = Arrays.copyOf(lzf.compressed(), lzf.length());
@@ -76,42 +76,42 @@ final class LzfTest {
         assertThat(lzf.compress(text, 0, text.length)).isTrue();
         byte[] packed = Arrays.copyOf(lzf.compressed(), lzf.length());
         for (int cut = 0; cut < packed.length; cut++) {
-            assertThat(unpacked(packed, cut, packed.length)).hasSizeLessThan(text.length);
+            assertThat(decompressed(packed, cut, packed.length)).hasSizeLessThan(text.length);
         }
         Random random = new Random(4);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
             byte[] damaged = packed.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             // Decompression must not throw. Detecting the corruption is left to the RDB checksum.
-            unpacked(damaged, damaged.length, damaged.length);
+            decompressed(damaged, damaged.length, damaged.length);
         }
     }
 
     @Test
     void refuses_a_copy_from_before_the_start() {
-        LzfDecompressor unpacking = new LzfDecompressor();
+        LzfDecompressor decompressor = new LzfDecompressor();
         byte[] packed = HexFormat.of().parseHex("0061200120ff");
-        assertThat(unpacking.decompress(packed, 0, packed.length)).isEqualTo(-1);
-        unpacking.begin();
-        assertThat(unpacking.decompress(packed, 0, 2)).isEqualTo(2);
-        assertThat(unpacking.decompress(packed, 2, packed.length)).isEqualTo(-1);
+        assertThat(decompressor.decompress(packed, 0, packed.length)).isEqualTo(-1);
+        decompressor.begin();
+        assertThat(decompressor.decompress(packed, 0, 2)).isEqualTo(2);
+        assertThat(decompressor.decompress(packed, 2, packed.length)).isEqualTo(-1);
     }
 
-    private byte[] unpacked() {
-        return unpacked(lzf.compressed(), lzf.length(), lzf.length());
+    private byte[] decompressed() {
+        return decompressed(lzf.compressed(), lzf.length(), lzf.length());
     }
 
     /// Decompresses the first `length` bytes, fed in chunks.
-    private static byte[] unpacked(byte[] packed, int length, int pieceBytes) {
-        LzfDecompressor unpacking = new LzfDecompressor();
-        unpacking.begin();
+    private static byte[] decompressed(byte[] packed, int length, int pieceBytes) {
+        LzfDecompressor decompressor = new LzfDecompressor();
+        decompressor.begin();
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         int at = 0;
         int before = -1;
         while (at > before) {
             before = at;
-            at = unpacking.decompress(packed, at, Math.min(length, at + pieceBytes));
-            text.write(unpacking.bytes(), unpacking.start(), unpacking.length());
+            at = decompressor.decompress(packed, at, Math.min(length, at + pieceBytes));
+            text.write(decompressor.bytes(), decompressor.start(), decompressor.length());
         }
         return text.toByteArray();
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RdbOutputTest {
     private final RdbOutput out = new RdbOutput(true);
 
-    private boolean packs(byte[] string) {
+    private boolean compresses(byte[] string) {
         out.clear();
         out.string(string, 0, string.length);
         return out.size() < string.length;
@@ -17,17 +17,17 @@ final class RdbOutputTest {
 
     @ParameterizedTest
     @ValueSource(ints = {64, 3000})
-    void after_much_noise_strings_of_its_length_are_sampled_until_one_packs(int length) {
+    void after_much_noise_strings_of_its_length_are_sampled_until_one_compresses(int length) {
         byte[] noise = new byte[length];
         new Random(1).nextBytes(noise);
         for (int i = 0; i < 1000; i++) {
-            assertThat(packs(noise)).isFalse();
+            assertThat(compresses(noise)).isFalse();
         }
 
-        assertThat(packs(new byte[1000])).isTrue();
+        assertThat(compresses(new byte[1000])).isTrue();
         int missed = 0;
         for (int i = 0; i < 1000; i++) {
-            missed += packs(new byte[length]) ? 0 : 1;
+            missed += compresses(new byte[length]) ? 0 : 1;
         }
         assertThat(missed).isBetween(1, 16);
     }

@@ -107,13 +107,13 @@ final class RdbReaderTest {
     }
 
     @Test
-    void reads_a_list_of_many_rows() throws RdbFormatException {
+    void reads_a_list_of_many_listpacks() throws RdbFormatException {
         assertThat(ReadSnapshot.of(ReadSnapshot.file("list.rdb")).valueOf("mylist"))
                 .startsWith("LIST [");
     }
 
     @Test
-    void refuses_a_value_that_it_has_no_place_for_by_its_key_and_its_type() {
+    void refuses_an_unsupported_value_by_its_key_and_its_type() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("524544495330303131 fe00 17 0468617368 00")))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("key 'hash' of database 0, a hash with fields that expire (type 23)")
@@ -121,7 +121,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void hears_a_library_of_functions_in_pieces_of_any_size() throws RdbFormatException {
+    void reads_a_library_of_functions_in_pieces_of_any_size() throws RdbFormatException {
         byte[] file = ReadSnapshot.file("function.rdb");
         for (int pieceBytes : new int[] {1, 7, file.length}) {
             assertThat(ReadSnapshot.inPieces(file, pieceBytes).events.getFirst())
@@ -205,7 +205,7 @@ final class RdbReaderTest {
     }
 
     @Test
-    void refuses_an_opcode_that_nobody_writes() {
+    void refuses_an_unknown_opcode() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FE00 C8")))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessage("offset 11: expected a supported opcode or value type, got 0xc8");
@@ -224,7 +224,7 @@ final class RdbReaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {40, 1000, 65536, 1 << 20})
-    void a_long_packed_value_comes_in_parts(int pieceBytes) throws RdbFormatException {
+    void a_long_compressed_value_comes_in_parts(int pieceBytes) throws RdbFormatException {
         byte[] text = "all work and no play makes a dull dump, ".repeat(10_000).getBytes(StandardCharsets.US_ASCII);
         Lzf lzf = new Lzf();
         assertThat(lzf.compress(text, 0, text.length)).isTrue();

@@ -99,7 +99,7 @@ final class RdbWriterTest {
     }
 
     @Test
-    void tells_the_sizes_of_each_database_before_its_entries() throws RdbFormatException {
+    void writes_the_sizes_of_each_database_before_its_entries() throws RdbFormatException {
         RdbWriter writer = new RdbWriter(true, true);
         writer.begin();
         for (int database : new int[] {0, 5}) {

@@ -25,7 +25,7 @@ final class OutputLimitWatchTest {
     }
 
     @Test
-    void whoever_catches_up_begins_anew() {
+    void catching_up_resets_the_soft_limit_timer() {
         assertThat(watch.isExceeded(101, LIMITS, 0)).isFalse();
         assertThat(watch.isExceeded(100, LIMITS, 59 * SECOND)).isFalse();
         assertThat(watch.isExceeded(101, LIMITS, 61 * SECOND)).isFalse();

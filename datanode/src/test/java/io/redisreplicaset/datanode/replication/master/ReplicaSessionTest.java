@@ -33,21 +33,21 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_waits_for_a_snapshot_hears_a_sign_of_life_each_second() {
+    void one_that_waits_for_a_snapshot_gets_a_keepalive_each_second() {
         ReplicaSession session = waiting();
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
         now += SECOND;
-        assertThat(due(session, false)).isEqualTo(Due.SIGN_OF_LIFE);
+        assertThat(due(session, false)).isEqualTo(Due.SEND_KEEPALIVE);
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
         now += SECOND;
-        assertThat(due(session, false)).isEqualTo(Due.SIGN_OF_LIFE);
+        assertThat(due(session, false)).isEqualTo(Due.SEND_KEEPALIVE);
     }
 
     @Test
     void one_that_waits_is_never_given_up_for_its_silence() {
         ReplicaSession session = waiting();
         now += 100 * TIMEOUT;
-        assertThat(due(session, false)).isEqualTo(Due.SIGN_OF_LIFE);
+        assertThat(due(session, false)).isEqualTo(Due.SEND_KEEPALIVE);
     }
 
     @Test
@@ -114,7 +114,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void one_that_loads_is_alive_as_long_as_it_says_so() {
+    void one_that_loads_is_alive_as_long_as_it_sends_keepalives() {
         ReplicaSession session = waiting();
         session.snapshotBegan(WHILE_MADE, now);
         session.snapshotSent(now);
@@ -148,7 +148,7 @@ final class ReplicaSessionTest {
     }
 
     @Test
-    void lag_is_counted_in_whole_seconds_since_it_was_heard() {
+    void lag_is_counted_in_whole_seconds_since_the_last_message() {
         ReplicaSession session = ReplicaSession.resumed(now);
         now += 2 * SECOND - 1;
         assertThat(session.lagSeconds(now)).isEqualTo(1);

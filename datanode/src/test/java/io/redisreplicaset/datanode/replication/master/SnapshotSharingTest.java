@@ -21,7 +21,7 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void nothing_begins_for_nobody() {
+    void no_snapshot_starts_without_a_waiting_replica() {
         assertThat(SnapshotSharing.isDue(List.of(), 0, WHEN_WHOLE, 100 * SECOND))
                 .isFalse();
     }
@@ -35,7 +35,7 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void the_first_who_came_sets_the_time() {
+    void the_first_waiting_replica_sets_the_time() {
         List<Waiting> waiting = List.of(modern(4 * SECOND), modern(0));
         assertThat(SnapshotSharing.isDue(waiting, 0, WHILE_WRITTEN, 5 * SECOND)).isTrue();
     }
@@ -49,7 +49,7 @@ final class SnapshotSharingTest {
     }
 
     @Test
-    void whoever_needs_the_whole_file_first_waits_for_nobody() {
+    void a_disk_based_sync_starts_without_delay() {
         assertThat(SnapshotSharing.isDue(List.of(modern(0)), 0, WHEN_WHOLE, 0)).isTrue();
         assertThat(SnapshotSharing.isDue(List.of(modern(0), old(0)), 0, WHILE_WRITTEN, 0))
                 .isTrue();

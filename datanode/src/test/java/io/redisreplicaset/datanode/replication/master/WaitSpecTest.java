@@ -31,7 +31,7 @@ final class WaitSpecTest {
     }
 
     @Test
-    void without_replicas_nobody_counts() {
+    void without_replicas_the_count_is_zero() {
         assertThat(AckLedger.countAcked(List.of(), 0)).isZero();
         assertThat(AckLedger.countGood(List.of(), 10, now)).isZero();
     }

@@ -10,7 +10,7 @@ final class ApplyFailuresTest {
     private final ApplyFailures failures = new ApplyFailures();
 
     @Test
-    void the_first_failure_costs_no_pause_and_each_next_one_twice_as_much_up_to_five_minutes() {
+    void the_backoff_starts_after_the_first_failure_and_doubles_up_to_five_minutes() {
         assertThat(failures.failed("could not")).isZero();
         assertThat(failures.failed("could not")).isEqualTo(SECOND);
         assertThat(failures.failed("could not")).isEqualTo(2 * SECOND);
@@ -22,7 +22,7 @@ final class ApplyFailuresTest {
     }
 
     @Test
-    void a_failure_is_told_until_the_stream_has_flowed_for_ten_minutes() {
+    void a_failure_is_reported_until_the_stream_has_flowed_for_ten_minutes() {
         failures.failed("could not apply 'hset'");
         failures.tick(false, 3600 * SECOND);
         failures.tick(true, 4199 * SECOND);

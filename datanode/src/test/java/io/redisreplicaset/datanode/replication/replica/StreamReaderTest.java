@@ -31,7 +31,7 @@ final class StreamReaderTest {
         final List<Integer> appliedUpTo = new ArrayList<>();
         boolean isOpen;
         String stopsAt = "nowhere";
-        String tellsAt = "nowhere";
+        String reportsAt = "nowhere";
         boolean goesOn = true;
 
         @Override
@@ -46,10 +46,10 @@ final class StreamReaderTest {
             if (name.equals(stopsAt)) {
                 return After.STOP;
             }
-            if (name.equals(tellsAt)) {
-                return After.WHOLE_TELL_NOW;
+            if (name.equals(reportsAt)) {
+                return After.COMPLETE_REPORT_NOW;
             }
-            return isOpen ? After.OPEN : After.WHOLE;
+            return isOpen ? After.OPEN : After.COMPLETE;
         }
 
         @Override
@@ -84,7 +84,7 @@ final class StreamReaderTest {
     }
 
     @Test
-    void tells_once_for_all_that_arrived_together() {
+    void reports_once_for_all_that_arrived_together() {
         byte[] bytes = requests("SET", "DEL", "PING");
         take(bytes);
         assertThat(node.ran).containsExactly("SET", "DEL", "PING");
@@ -113,8 +113,8 @@ final class StreamReaderTest {
     }
 
     @Test
-    void tells_at_once_where_somebody_waits_for_it() {
-        node.tellsAt = "MARKER";
+    void reports_at_once_when_the_applier_requests_it() {
+        node.reportsAt = "MARKER";
         take(requests("SET", "MARKER", "DEL"));
         assertThat(node.appliedUpTo)
                 .containsExactly(
@@ -134,8 +134,8 @@ final class StreamReaderTest {
     }
 
     @Test
-    void runs_nothing_when_what_was_told_ends_the_link() {
-        node.tellsAt = "MARKER";
+    void runs_nothing_when_a_report_ends_the_link() {
+        node.reportsAt = "MARKER";
         node.goesOn = false;
         take(requests("MARKER", "DEL"));
         assertThat(node.ran).containsExactly("MARKER");

@@ -43,7 +43,7 @@ final class AclStartupLoaderTest {
     }
 
     @Test
-    void are_refused_without_telling_a_password() {
+    void are_refused_without_revealing_a_password() {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of("user ann <secret")))
                 .withMessage("redis.conf line 1: 'user (redacted)': The password you are trying to remove from the user"

@@ -31,7 +31,7 @@ final class PasswordFileTest {
     }
 
     @Test
-    void a_member_tells_no_server_the_password_of_its_clients() throws ConfigException, IOException {
+    void a_member_sends_no_server_the_password_of_its_clients() throws ConfigException, IOException {
         settings.set(Directives.REPLICASET_ID, "set");
 
         apply();

@@ -24,14 +24,14 @@ final class MetaFileCrashTest {
     @TempDir
     Path root = Path.of("");
 
-    private final class Life {
+    private final class Scenario {
         final Path directory = Files.createTempDirectory(root, "life");
         final FaultyVolume volume = new FaultyVolume();
         long answered;
         int calls;
 
         /// @param refused the number of the call that fails, or 0
-        Life(int refused) throws IOException {
+        Scenario(int refused) throws IOException {
             volume.allowsOverwrites = true;
             volume.refuses = _ -> {
                 cutPower();
@@ -40,7 +40,7 @@ final class MetaFileCrashTest {
         }
 
         /// @param restarts whether the process exits at the failed call and a new one reopens the file
-        Life live(boolean restarts) throws IOException {
+        Scenario execute(boolean restarts) throws IOException {
             try (FileChannel lock = FileChannel.open(Files.createFile(directory.resolve("lock")))) {
                 MetaFile file = null;
                 for (long epoch = 1; epoch <= PROMISES; epoch++) {
@@ -59,7 +59,7 @@ final class MetaFileCrashTest {
         }
 
         void cutPower() {
-            for (Map<Path, String> files : volume.remains()) {
+            for (Map<Path, String> files : volume.crashStates()) {
                 long found = Optional.ofNullable(files.get(directory.resolve("node.meta")))
                         .flatMap(text -> NodeMetaSlots.read(text.getBytes(StandardCharsets.ISO_8859_1))
                                 .newest())
@@ -73,11 +73,11 @@ final class MetaFileCrashTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void no_answered_promise_is_forgotten(boolean restarts) throws IOException {
-        Life undisturbed = new Life(0).live(restarts);
+        Scenario undisturbed = new Scenario(0).execute(restarts);
         assertThat(undisturbed.answered).isEqualTo(PROMISES);
 
         for (int call = 1; call <= undisturbed.calls; call++) {
-            assertThat(new Life(call).live(restarts).answered).isGreaterThanOrEqualTo(PROMISES - 1);
+            assertThat(new Scenario(call).execute(restarts).answered).isGreaterThanOrEqualTo(PROMISES - 1);
         }
     }
 }

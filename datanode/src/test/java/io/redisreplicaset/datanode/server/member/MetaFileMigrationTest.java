@@ -98,11 +98,11 @@ final class MetaFileMigrationTest {
         FaultyVolume volume = volume();
         Set<Map<Path, String>> outcomes = new HashSet<>();
         volume.refuses = _ -> {
-            outcomes.addAll(volume.remains());
+            outcomes.addAll(volume.crashStates());
             return false;
         };
         open(volume);
-        outcomes.addAll(volume.remains());
+        outcomes.addAll(volume.crashStates());
 
         assertThat(outcomes).map(files -> files.get(file)).containsOnly(FORMAT_1, Files.readString(file, ISO_8859_1));
         for (Map<Path, String> files : outcomes) {

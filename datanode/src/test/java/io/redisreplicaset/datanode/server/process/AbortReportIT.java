@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AbortReportIT {
     @Test
-    void a_node_that_is_aborted_tells_where_its_threads_were(@TempDir Path directory) throws IOException {
-        try (NodeProcess node = NodeProcess.serving(NodeProcess.Wish.in(directory))) {
+    void a_node_that_is_aborted_logs_a_thread_dump(@TempDir Path directory) throws IOException {
+        try (NodeProcess node = NodeProcess.serving(NodeProcess.LaunchOptions.in(directory))) {
             node.signal("ABRT");
 
             assertThat(node.exitCode()).isEqualTo(134);

@@ -65,7 +65,7 @@ final class OomScoreTest {
     }
 
     @Test
-    void says_that_the_system_does_not_allow_it() throws IOException, ConfigException {
+    void reports_that_the_system_does_not_allow_it() throws IOException, ConfigException {
         OomScore score = score("nonsense");
         set(Directives.OOM_SCORE_ADJ, "yes");
 

@@ -10,7 +10,7 @@ final class StallDetectorTest {
     private final StallDetector stalls = new StallDetector(300 * MILLIS, 0);
 
     @Test
-    void a_turn_that_takes_the_whole_period_is_told_of_once() {
+    void an_iteration_that_takes_the_whole_period_is_reported_once() {
         assertThat(stalls.isNew(100 * MILLIS, 399 * MILLIS)).isFalse();
         assertThat(stalls.quietNanos(399 * MILLIS)).isEqualTo(MILLIS);
 
@@ -21,7 +21,7 @@ final class StallDetectorTest {
     }
 
     @Test
-    void the_next_long_turn_is_told_of_again() {
+    void the_next_long_iteration_is_reported_again() {
         assertThat(stalls.isNew(0, 300 * MILLIS)).isTrue();
 
         assertThat(stalls.isNew(500 * MILLIS, 800 * MILLIS)).isTrue();
@@ -33,7 +33,7 @@ final class StallDetectorTest {
     }
 
     @Test
-    void the_sleep_of_an_idle_owner_is_no_stall_however_short_the_period() {
+    void the_sleep_of_an_idle_main_thread_is_no_stall_however_short_the_period() {
         assertThat(new StallDetector(MILLIS, 0).isNew(0, 150 * MILLIS)).isFalse();
     }
 }

@@ -33,10 +33,10 @@ import redis.clients.jedis.Jedis;
 /// Runs a node as in a systemd unit with `Type=notify`. The test listens on `NOTIFY_SOCKET` in place of systemd.
 @EnabledOnOs(OS.LINUX)
 final class SystemdIT {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
 
     @TempDir
     private Path directory;
@@ -49,7 +49,7 @@ final class SystemdIT {
     /// @param isAbstract whether the socket is in Linux's abstract namespace instead of the file system
     @ParameterizedTest
     @CsvSource({"systemd, false", "auto, true"})
-    void the_node_stays_in_the_foreground_and_tells_when_it_is_ready_and_when_it_stops(String mode, boolean isAbstract)
+    void the_node_stays_in_the_foreground_and_notifies_when_it_is_ready_and_when_it_stops(String mode, boolean isAbstract)
             throws IOException, InterruptedException {
         String socket = isAbstract
                 ? "@" + UUID.randomUUID()
@@ -58,8 +58,8 @@ final class SystemdIT {
         int port = PeerServer.freePort();
         Process node = start(socket, "--supervised", mode, "--daemonize", "yes", "--port", Integer.toString(port));
         try {
-            assertThat(heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("READY=1\n");
-            try (Jedis client = new Jedis("127.0.0.1", port, (int) PATIENCE_SECONDS * 1000)) {
+            assertThat(notifications.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).contains("READY=1\n");
+            try (Jedis client = new Jedis("127.0.0.1", port, (int) TIMEOUT_SECONDS * 1000)) {
                 assertThat(client.set("key", "value")).isEqualTo("OK");
                 assertThat(client.info("server"))
                         .contains("process_supervised:systemd", "process_id:" + node.pid() + "\r\n");
@@ -67,7 +67,7 @@ final class SystemdIT {
 
             node.destroy();
 
-            assertThat(heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("STOPPING=1\n");
+            assertThat(notifications.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).contains("STOPPING=1\n");
         } finally {
             node.destroyForcibly().waitFor();
         }
@@ -80,7 +80,7 @@ final class SystemdIT {
                 .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext ctx, DomainDatagramPacket packet) {
-                        heard.add(packet.content().toString(StandardCharsets.UTF_8));
+                        notifications.add(packet.content().toString(StandardCharsets.UTF_8));
                     }
                 })
                 .bind(new DomainSocketAddress(socket))

@@ -9,61 +9,61 @@ import io.redisreplicaset.datanode.transport.client.ProxyClosePolicy.Stage;
 import org.junit.jupiter.api.Test;
 
 final class MaxAgeClosePolicyTest {
-    private final MaxAgeClosePolicy clock = new MaxAgeClosePolicy(0);
+    private final MaxAgeClosePolicy policy = new MaxAgeClosePolicy(0);
 
     @Test
     void stops_behind_a_reply_when_it_is_old_enough() {
-        clock.onRequest();
-        clock.onReply();
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.isForwarding()).isTrue();
+        policy.onRequest();
+        policy.onReply();
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.isForwarding()).isTrue();
 
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
-        assertThat(clock.isForwarding()).isFalse();
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.isForwarding()).isFalse();
     }
 
     @Test
     void a_request_that_is_being_sent_is_not_cut_off() {
-        clock.onRequest();
+        policy.onRequest();
 
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, true, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, true, false)).isEqualTo(Stage.PASSES);
     }
 
     @Test
     void a_client_that_always_has_a_request_under_way_is_stopped_all_the_same() {
-        clock.onRequest();
+        policy.onRequest();
 
-        assertThat(clock.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(DRAIN_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(DRAIN_AGE_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(DRAIN_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
     void once_stopped_it_stays_so() {
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS, false, false)).isEqualTo(Stage.STOPS);
 
-        clock.onRequest();
+        policy.onRequest();
 
-        assertThat(clock.at(IDLE_CLOSE_AGE_NANOS + 1, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(IDLE_CLOSE_AGE_NANOS + 1, false, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
-    void does_not_wait_to_grow_old_where_the_node_is_to_end() {
-        assertThat(clock.at(1, true, false)).isEqualTo(Stage.STOPS);
+    void stops_at_any_age_when_the_node_shuts_down() {
+        assertThat(policy.at(1, true, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
-    void a_client_that_does_not_take_its_replies_is_let_go_in_the_end() {
-        assertThat(clock.at(MAX_AGE_NANOS - 1, false, false)).isEqualTo(Stage.STOPS);
-        assertThat(clock.at(MAX_AGE_NANOS, false, false)).isEqualTo(Stage.ENDS);
+    void a_client_that_does_not_read_its_replies_is_closed_at_the_max_age() {
+        assertThat(policy.at(MAX_AGE_NANOS - 1, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(policy.at(MAX_AGE_NANOS, false, false)).isEqualTo(Stage.ENDS);
     }
 
     @Test
     void a_request_to_a_master_that_was_replaced_does_not_wait_for_the_longest_time() {
-        clock.onRequest();
+        policy.onRequest();
 
-        assertThat(clock.at(1, false, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true)).isEqualTo(Stage.ENDS);
+        assertThat(policy.at(1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.PASSES);
+        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true)).isEqualTo(Stage.ENDS);
     }
 }

@@ -7,26 +7,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class ProxyConnectQueueTest {
-    private final ProxyConnectQueue line = new ProxyConnectQueue(0);
+    private final ProxyConnectQueue queue = new ProxyConnectQueue(0);
 
     @Test
-    void few_ask_at_once_where_that_takes_a_handshake() {
-        line.connecting(8);
+    void concurrent_connects_are_limited_if_they_need_a_handshake() {
+        queue.connecting(8);
 
-        assertThat(line.mayConnect(true)).isFalse();
-        assertThat(line.mayConnect(false)).isTrue();
-        line.connecting(-1);
-        assertThat(line.mayConnect(true)).isTrue();
+        assertThat(queue.mayConnect(true)).isFalse();
+        assertThat(queue.mayConnect(false)).isTrue();
+        queue.connecting(-1);
+        assertThat(queue.mayConnect(true)).isTrue();
     }
 
     @Test
-    void patience_lasts_while_the_master_takes_others_but_not_for_ever() {
-        assertThat(line.hasTimedOut(1, NO_MASTER_TIMEOUT_NANOS)).isFalse();
-        assertThat(line.hasTimedOut(0, NO_MASTER_TIMEOUT_NANOS)).isTrue();
+    void progress_extends_the_timeout_up_to_the_max_wait() {
+        assertThat(queue.hasTimedOut(1, NO_MASTER_TIMEOUT_NANOS)).isFalse();
+        assertThat(queue.hasTimedOut(0, NO_MASTER_TIMEOUT_NANOS)).isTrue();
 
-        line.recordProgress(MAX_WAIT_NANOS - 2);
+        queue.recordProgress(MAX_WAIT_NANOS - 2);
 
-        assertThat(line.hasTimedOut(0, MAX_WAIT_NANOS - 1)).isFalse();
-        assertThat(line.hasTimedOut(0, MAX_WAIT_NANOS)).isTrue();
+        assertThat(queue.hasTimedOut(0, MAX_WAIT_NANOS - 1)).isFalse();
+        assertThat(queue.hasTimedOut(0, MAX_WAIT_NANOS)).isTrue();
     }
 }

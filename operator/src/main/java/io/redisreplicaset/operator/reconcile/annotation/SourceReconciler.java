@@ -34,7 +34,7 @@ public final class SourceReconciler {
 
     private final NamedSecrets secrets;
     private final InstantSource clock;
-    private final SourceSync keeper;
+    private final SourceSync sourceSync;
     private @Nullable Reading last;
     private boolean isFailing;
 
@@ -46,13 +46,13 @@ public final class SourceReconciler {
     public SourceReconciler(SetRuntime runtime, OperatorEnvironment env) {
         this.secrets = new NamedSecrets(env.client(), env.metrics());
         this.clock = env.steadyClock();
-        this.keeper = new SourceSync(runtime, clock);
+        this.sourceSync = new SourceSync(runtime, clock);
     }
 
     /// Returns when the source next needs a reconcile, capped at `latest`.
     public Instant nextReconcileAt(Instant latest) {
         Instant reread = clock.instant().plus(REREAD_FAILING_AFTER);
-        return keeper.nextReconcile(isFailing && reread.isBefore(latest) ? reread : latest);
+        return sourceSync.nextReconcile(isFailing && reread.isBefore(latest) ? reread : latest);
     }
 
     /// Runs one reconcile of the replication from the external server.
@@ -76,10 +76,10 @@ public final class SourceReconciler {
         }
         annotations = given;
         DesiredSource desired = DesiredSource.of(judged.getSpec(), annotations, source -> access(judged, source));
-        SourceSync.Result turn = keeper.reconcile(view, desired, before, generation);
-        SourceStatus after = turn.describe().apply(stored.getStatus()).source();
+        SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
+        SourceStatus after = result.describe().apply(stored.getStatus()).source();
         isFailing = after != null && after.state() == SourceState.FAILING;
-        return turn;
+        return result;
     }
 
     private SourceAccess access(RedisReplicaSet set, SourceSpec source) {

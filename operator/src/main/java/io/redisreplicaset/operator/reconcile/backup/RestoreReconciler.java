@@ -119,7 +119,7 @@ public final class RestoreReconciler {
         }
         return firstPod(set)
                 .flatMap(PodFailureReason::of)
-                .map(trouble -> new Progress(Reason.RESTORE_BLOCKED, trouble.sentence()))
+                .map(failure -> new Progress(Reason.RESTORE_BLOCKED, failure.sentence()))
                 .orElseGet(() -> new Progress(Reason.RESTORE_STARTED, "The first node is downloading and loading " + backup));
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches Kubernetes nodes and caches a [Host] for each.
+/// Watches Kubernetes nodes and caches a [KubernetesNode] for each.
 ///
 /// This is not an Operator SDK informer, because those exit the process on failure. A namespace-scoped operator has no
 /// permission to read nodes, and must work without them.
@@ -41,7 +41,7 @@ public final class KubernetesNodeEventSource extends AbstractEventSource<Node, R
 
     private final KubernetesClient client;
     private final Consumer<String> changed;
-    private final Map<String, Host> hosts = new ConcurrentHashMap<>();
+    private final Map<String, KubernetesNode> hosts = new ConcurrentHashMap<>();
     private volatile @Nullable SharedIndexInformer<Node> informer;
 
     /// @param changed called with the name of each Kubernetes node that is added or changed
@@ -51,12 +51,12 @@ public final class KubernetesNodeEventSource extends AbstractEventSource<Node, R
         this.changed = changed;
     }
 
-    public Optional<Host> named(String name) {
+    public Optional<KubernetesNode> named(String name) {
         return Optional.ofNullable(hosts.get(name));
     }
 
     /// Returns all cached Kubernetes nodes; empty if the operator has no permission to read them.
-    public Collection<Host> all() {
+    public Collection<KubernetesNode> all() {
         return Collections.unmodifiableCollection(hosts.values());
     }
 
@@ -108,7 +108,7 @@ public final class KubernetesNodeEventSource extends AbstractEventSource<Node, R
     private final class CacheUpdater implements ResourceEventHandler<Node> {
         @Override
         public void onAdd(Node node) {
-            Host host = Host.of(node);
+            KubernetesNode host = KubernetesNode.of(node);
             if (!host.equals(hosts.put(host.name(), host))) {
                 changed.accept(host.name());
             }

@@ -34,13 +34,13 @@ public final class SetEventSources {
     private static final String OWN_SLICES = SELECTOR + "," + MasterEndpointSlice.WRITER_LABEL + "=" + Labels.OPERATOR;
 
     public final PodEventSource pods;
-    public final KubernetesNodeEventSource hosts;
+    public final KubernetesNodeEventSource kubernetesNodes;
     public final InformerEventSource<Service, RedisReplicaSet> services;
     public final InformerEventSource<ServiceAccount, RedisReplicaSet> accounts;
     public final InformerEventSource<PodDisruptionBudget, RedisReplicaSet> budgets;
     public final InformerEventSource<NetworkPolicy, RedisReplicaSet> policies;
     public final InformerEventSource<EndpointSlice, RedisReplicaSet> slices;
-    public final InformerEventSource<PersistentVolumeClaim, RedisReplicaSet> claims;
+    public final InformerEventSource<PersistentVolumeClaim, RedisReplicaSet> pvcs;
 
     /// Triggers a reconcile for changes that no informer sees, such as a status change pushed by a data node.
     public final SimpleInboundEventSource<RedisReplicaSet> nodes = new SimpleInboundEventSource<>("data-nodes");
@@ -49,13 +49,13 @@ public final class SetEventSources {
     public SetEventSources(
             EventSourceContext<RedisReplicaSet> context, PodWriteCache overlay, Consumer<ResourceID> podListener) {
         pods = new PodEventSource(configuration(Pod.class, "pods"), context, overlay, podListener);
-        hosts = new KubernetesNodeEventSource(
+        kubernetesNodes = new KubernetesNodeEventSource(
                 context.getClient(), host -> setsOn(host).forEach(podListener));
         services = new InformerEventSource<>(configuration(Service.class, "services"), context);
         accounts = new InformerEventSource<>(configuration(ServiceAccount.class, "service-accounts"), context);
         budgets = new InformerEventSource<>(configuration(PodDisruptionBudget.class, "disruption-budgets"), context);
         policies = new InformerEventSource<>(configuration(NetworkPolicy.class, "network-policies"), context);
-        claims = new InformerEventSource<>(configuration(PersistentVolumeClaim.class, "claims"), context);
+        pvcs = new InformerEventSource<>(configuration(PersistentVolumeClaim.class, "claims"), context);
         slices = new InformerEventSource<>(configuration(EndpointSlice.class, "endpoint-slices", OWN_SLICES), context);
     }
 
@@ -69,7 +69,7 @@ public final class SetEventSources {
     }
 
     public List<EventSource<?, RedisReplicaSet>> all() {
-        return List.of(pods, hosts, services, accounts, budgets, policies, claims, slices, nodes);
+        return List.of(pods, kubernetesNodes, services, accounts, budgets, policies, pvcs, slices, nodes);
     }
 
     private static <T extends HasMetadata> InformerEventSourceConfiguration<T> configuration(

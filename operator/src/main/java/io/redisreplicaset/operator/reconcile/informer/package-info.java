@@ -3,7 +3,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [PodWriteCache] | writes that the informer has not delivered yet |
-/// | [KubernetesNodeEventSource], [Host] | watches Kubernetes nodes; a summary of one |
+/// | [KubernetesNodeEventSource], [KubernetesNode] | watches Kubernetes nodes; a summary of one |
 /// | [SetEventSources], [PodEventSource] | the informers for secondary resources; the pod informer |
 @NullMarked
 package io.redisreplicaset.operator.reconcile.informer;

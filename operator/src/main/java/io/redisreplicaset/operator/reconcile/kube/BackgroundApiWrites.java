@@ -7,23 +7,23 @@ import java.util.function.Function;
 public record BackgroundApiWrites(
         BackgroundApiWrite annotations,
         BackgroundApiWrite children,
-        BackgroundApiWrite claims,
+        BackgroundApiWrite pvcs,
         BackgroundApiWrite pods,
         BackgroundApiWrite stuckPods,
         BackgroundApiWrite recovery) {
-    public static BackgroundApiWrites of(Function<String, BackgroundApiWrite> making) {
+    public static BackgroundApiWrites of(Function<String, BackgroundApiWrite> factory) {
         return new BackgroundApiWrites(
-                making.apply("removing annotations"),
-                making.apply("applying Services and other child objects"),
-                making.apply("updating PVCs"),
-                making.apply("updating pods"),
-                making.apply("reading the Events of pods"),
-                making.apply("adopting objects and restoring annotations"));
+                factory.apply("removing annotations"),
+                factory.apply("applying Services and other child objects"),
+                factory.apply("updating PVCs"),
+                factory.apply("updating pods"),
+                factory.apply("reading the Events of pods"),
+                factory.apply("adopting objects and restoring annotations"));
     }
 
     /// Returns the time of the earliest retry of a background write, capped at `latest`.
     public Instant nextReconcileAt(Instant latest) {
-        return annotations.nextReconcileAt(children.nextReconcileAt(claims.nextReconcileAt(
+        return annotations.nextReconcileAt(children.nextReconcileAt(pvcs.nextReconcileAt(
                 pods.nextReconcileAt(stuckPods.nextReconcileAt(recovery.nextReconcileAt(latest))))));
     }
 }

@@ -1,5 +1,5 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeConstraints {
     private NodeConstraints() {}
 
-    static boolean admit(PodSpec pod, Host host) {
+    static boolean admit(PodSpec pod, KubernetesNode host) {
         return host.whyLeaving(pod.getTolerations()).isEmpty()
                 && host.labels().entrySet().containsAll(pod.getNodeSelector().entrySet())
                 && Optional.ofNullable(pod.getAffinity())
@@ -28,7 +28,7 @@ final class NodeConstraints {
     }
 
     /// Whether a Kubernetes node satisfies a node selector term. `matchFields` supports only `metadata.name`.
-    private static boolean matches(NodeSelectorTerm term, Host host) {
+    private static boolean matches(NodeSelectorTerm term, KubernetesNode host) {
         boolean isEmpty =
                 term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty();
         return !isEmpty

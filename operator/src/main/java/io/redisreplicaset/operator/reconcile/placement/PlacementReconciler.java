@@ -3,7 +3,7 @@ import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
 import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
@@ -109,7 +109,7 @@ public final class PlacementReconciler {
     private boolean isMultiZone(List<Member> members) {
         return Stream.concat(
                                 members.stream().map(Member::zone),
-                                kubernetesNodes.all().stream().map(Host::zone))
+                                kubernetesNodes.all().stream().map(KubernetesNode::zone))
                         .flatMap(Optional::stream)
                         .distinct()
                         .limit(2)
@@ -136,16 +136,16 @@ public final class PlacementReconciler {
     }
 
     private List<Rebalancer.Destination> destinations(Pod pod, ClusterView view) {
-        Instant settledBefore = env.wallClock().instant().minus(MIN_HOST_READY_TIME);
-        Map<Boolean, List<Host>> bySettled = kubernetesNodes.all().stream()
+        Instant stableBefore = env.wallClock().instant().minus(MIN_HOST_READY_TIME);
+        Map<Boolean, List<KubernetesNode>> byStability = kubernetesNodes.all().stream()
                 .filter(host -> host.readySince().isPresent() && NodeConstraints.admit(pod.getSpec(), host))
-                .sorted(Comparator.comparing(Host::name))
+                .sorted(Comparator.comparing(KubernetesNode::name))
                 .collect(Collectors.partitioningBy(
-                        host -> host.readySince().orElseThrow().isBefore(settledBefore)));
-        if (!bySettled.getOrDefault(false, List.of()).isEmpty()) {
+                        host -> host.readySince().orElseThrow().isBefore(stableBefore)));
+        if (!byStability.getOrDefault(false, List.of()).isEmpty()) {
             wakeAt(view.now().plus(MIN_HOST_READY_TIME));
         }
-        return bySettled.getOrDefault(true, List.of()).stream()
+        return byStability.getOrDefault(true, List.of()).stream()
                 .map(host -> new Rebalancer.Destination(host.name(), host.zone()))
                 .toList();
     }
@@ -214,7 +214,7 @@ public final class PlacementReconciler {
                 Reason.REPLICA_MOVED,
                 move.member(),
                 move.member().name() + " is restarted to move it away from the other voters, since Kubernetes node "
-                        + move.to().host() + " is available"
+                        + move.to().kubernetesNode() + " is available"
                         + pvc.map(PlacementReconciler::keeping).orElse(""));
     }
 

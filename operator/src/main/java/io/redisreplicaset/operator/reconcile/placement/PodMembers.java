@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.reconcile.placement;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
-import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -40,11 +40,11 @@ public final class PodMembers {
     }
 
     /// @param hosts empty for a Kubernetes node that does not exist, or that the operator may not read
-    static Member of(Pod pod, Optional<PersistentVolumeClaim> pvc, Function<String, Optional<Host>> hosts) {
+    static Member of(Pod pod, Optional<PersistentVolumeClaim> pvc, Function<String, Optional<KubernetesNode>> hosts) {
         Optional<String> hostName = Optional.ofNullable(pod.getSpec().getNodeName());
-        Optional<Host> host = hostName.flatMap(hosts);
+        Optional<KubernetesNode> host = hostName.flatMap(hosts);
         Optional<String> lostHost = hostName.isPresent()
-                ? hostName.filter(_ -> host.map(Host::isLost).orElseGet(() -> isMarkedByNodeController(pod)))
+                ? hostName.filter(_ -> host.map(KubernetesNode::isLost).orElseGet(() -> isMarkedByNodeController(pod)))
                 : pvc.filter(_ -> hasVolumeConflict(pod)).flatMap(claim -> lostHostOf(pod, claim, hosts));
         return new Member(
                 pod.getMetadata().getName(),
@@ -60,19 +60,19 @@ public final class PodMembers {
     /// not lost. If the volume's node cannot be looked up, it counts as lost unless the scheduler's message
     /// mentions a cordoned node.
     private static Optional<String> lostHostOf(
-            Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<Host>> hosts) {
+            Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<KubernetesNode>> hosts) {
         Optional<String> selected =
                 Optional.ofNullable(pvc.getMetadata().getAnnotations().get(SELECTED_NODE));
-        boolean isLost = selected.flatMap(hosts).map(Host::isLost).orElseGet(() -> !schedulerSays(pod, CORDONED));
+        boolean isLost = selected.flatMap(hosts).map(KubernetesNode::isLost).orElseGet(() -> !schedulerMessageContains(pod, CORDONED));
         return Optional.of(selected.map(name -> "Kubernetes node " + name).orElse("a Kubernetes node or zone"))
                 .filter(_ -> isLost);
     }
 
     private static boolean hasVolumeConflict(Pod pod) {
-        return VOLUME_CONFLICTS.stream().anyMatch(words -> schedulerSays(pod, words));
+        return VOLUME_CONFLICTS.stream().anyMatch(words -> schedulerMessageContains(pod, words));
     }
 
-    private static boolean schedulerSays(Pod pod, String words) {
+    private static boolean schedulerMessageContains(Pod pod, String words) {
         return condition(pod, "PodScheduled", "False")
                 .map(PodCondition::getMessage)
                 .filter(message -> message.contains(words))

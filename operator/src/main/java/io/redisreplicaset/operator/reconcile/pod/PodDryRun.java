@@ -27,13 +27,13 @@ public final class PodDryRun {
         } catch (KubernetesClientException refused) {
             // Accept a name conflict, or a quota error that deleting the old pod would resolve. The API server checks
             // these last, so the pod has passed all other checks.
-            boolean lacksOnlyRoom = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
+            boolean fitsAfterDeletion = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
                     || Optional.ofNullable(refused.getStatus())
                             .map(Status::getMessage)
                             .flatMap(ExceededQuota::in)
                             .filter(quota -> outdated.stream().allMatch(quota::fitsWithout))
                             .isPresent();
-            return lacksOnlyRoom ? Optional.empty() : Optional.of(ApiErrors.messageOf(refused));
+            return fitsAfterDeletion ? Optional.empty() : Optional.of(ApiErrors.messageOf(refused));
         }
     }
 }

@@ -29,15 +29,15 @@ public final class PodDryRunGate {
     /// The inputs for which a dry run's result is valid; it is repeated when they change.
     ///
     /// @param pods the UIDs of the existing pods, because each replacement may leave less quota for the next
-    public record Question(String revision, Set<String> pods) {}
+    public record Inputs(String revision, Set<String> pods) {}
 
-    private record Answer(Question question, Optional<String> refusal, Instant at) {}
+    private record Answer(Inputs dryRunInputs, Optional<String> refusal, Instant at) {}
 
     private final InstantSource clock;
     private final Executor executor;
     private final Obstacles.Source outcome;
     private final Runnable wake;
-    private volatile @Nullable Question question;
+    private volatile @Nullable Inputs dryRunInputs;
     private volatile @Nullable Answer answer;
     private volatile boolean isRunning;
 
@@ -52,7 +52,7 @@ public final class PodDryRunGate {
 
     /// Clears the result once no pod is outdated, so that the next update gets a new dry run.
     public void reset() {
-        question = null;
+        dryRunInputs = null;
         answer = null;
         outcome.record(List.of());
     }
@@ -60,8 +60,8 @@ public final class PodDryRunGate {
     /// Starts a dry run unless one is running or a recent result exists. Does not block.
     ///
     /// @param dryRun returns the reason if the pod is rejected; may be slow
-    public void run(Question present, Supplier<Optional<String>> dryRun) {
-        question = present;
+    public void run(Inputs present, Supplier<Optional<String>> dryRun) {
+        dryRunInputs = present;
         if (isRunning) {
             return;
         }
@@ -76,7 +76,7 @@ public final class PodDryRunGate {
         }
     }
 
-    private void executeDryRun(Question asked, Supplier<Optional<String>> dryRun) {
+    private void executeDryRun(Inputs asked, Supplier<Optional<String>> dryRun) {
         try {
             Optional<String> refusal = refusalBy(dryRun);
             outcome.record(refusal.stream().toList());
@@ -109,13 +109,13 @@ public final class PodDryRunGate {
     /// Thread-safe.
     public SetIntent applyTo(SetIntent intent) {
         Optional<Hold> hold = answered()
-                .filter(known -> known.question().revision().equals(intent.revision()))
+                .filter(known -> known.dryRunInputs().revision().equals(intent.revision()))
                 .map(known -> known.refusal().<Hold>map(Hold.Refused::new))
                 .orElse(Optional.of(new Hold.Undecided()));
-        return hold.map(why -> intent.with(intent.upkeep().withUpdateHeld(why))).orElse(intent);
+        return hold.map(why -> intent.with(intent.maintenance().withUpdateHeld(why))).orElse(intent);
     }
 
     private Optional<Answer> answered() {
-        return Optional.ofNullable(answer).filter(known -> known.question().equals(question));
+        return Optional.ofNullable(answer).filter(known -> known.dryRunInputs().equals(dryRunInputs));
     }
 }

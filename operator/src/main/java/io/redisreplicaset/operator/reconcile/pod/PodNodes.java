@@ -42,13 +42,13 @@ public final class PodNodes {
     ///
     /// @param revision the desired pod revision
     public static RuntimeNode node(Pod pod, String revision) {
-        boolean heedsSidecars = label(pod, Labels.REVISION).equals(Optional.of(revision))
+        boolean requiresSidecars = label(pod, Labels.REVISION).equals(Optional.of(revision))
                 && !label(pod, Labels.ROLE).equals(Optional.of(NodeRole.MASTER.word()));
         return new RuntimeNode(
                 pod.getMetadata().getName(),
                 address(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
-                isReady(pod) || (!heedsSidecars && lacksOnlySidecars(pod)),
+                isReady(pod) || (!requiresSidecars && lacksOnlySidecars(pod)),
                 incarnation(pod),
                 label(pod, Labels.REVISION).orElse(""),
                 label(pod, Labels.ROLE).flatMap(NodeRole::of),

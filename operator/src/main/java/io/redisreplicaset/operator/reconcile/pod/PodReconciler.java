@@ -52,16 +52,16 @@ public final class PodReconciler {
 
     /// @param image the data node image
     /// @param tls the TLS setup for new pods
-    /// @param troubles the pod failures already reported, by pod UID; updated in place
+    /// @param reportedFailures the pod failures already reported, by pod UID; updated in place
     /// @return an error message for each pod update that the API server rejected
-    public List<String> reconcile(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
+    public List<String> reconcile(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> reportedFailures) {
         // Process the master last. Pods may be marked outdated here, and if the master were briefly the only such pod,
         // the rolling update would restart it first.
         List<Pod> present = pods.of(set).stream()
                 .sorted(Comparator.comparing(pod ->
                         pod.getMetadata().getName().equals(set.getStatus().master())))
                 .toList();
-        reportFailures(set, present, troubles);
+        reportFailures(set, present, reportedFailures);
         List<String> refusals = new ArrayList<>();
         for (Pod pod : present) {
             try {
@@ -85,20 +85,20 @@ public final class PodReconciler {
         }
     }
 
-    private void reportFailures(RedisReplicaSet set, List<Pod> present, Map<String, String> troubles) {
+    private void reportFailures(RedisReplicaSet set, List<Pod> present, Map<String, String> reportedFailures) {
         Map<String, String> now = new HashMap<>();
         for (Pod pod : present) {
-            PodFailureReason.of(pod).map(NodeFailure::sentence).ifPresent(trouble -> {
+            PodFailureReason.of(pod).map(NodeFailure::sentence).ifPresent(failureMessage -> {
                 String uid = pod.getMetadata().getUid();
-                now.put(uid, trouble);
-                if (!trouble.equals(troubles.get(uid))) {
+                now.put(uid, failureMessage);
+                if (!failureMessage.equals(reportedFailures.get(uid))) {
                     String node = pod.getMetadata().getName();
-                    events.emit(SetReference.of(set), Reason.NODE_FAILED, trouble, Optional.of(node));
+                    events.emit(SetReference.of(set), Reason.NODE_FAILED, failureMessage, Optional.of(node));
                 }
             });
         }
-        troubles.clear();
-        troubles.putAll(now);
+        reportedFailures.clear();
+        reportedFailures.putAll(now);
     }
 
     private void adjust(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {

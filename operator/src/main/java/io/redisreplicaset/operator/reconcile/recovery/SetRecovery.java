@@ -180,11 +180,11 @@ public final class SetRecovery {
     private RecoveryStep takeOver(StoredData data, OrphanedSecrets orphaned) {
         RedisReplicaSet set = data.set();
         RedisReplicaSetSpec spec = set.getSpec();
-        List<Pod> strangers = data.orphanedPods().stream()
+        List<Pod> foreignPods = data.orphanedPods().stream()
                 .filter(pod -> !runsIdentity(set, pod))
                 .toList();
-        if (!strangers.isEmpty() && spec.persistence().enabled()) {
-            return deletePods(set, strangers, "belong to another set");
+        if (!foreignPods.isEmpty() && spec.persistence().enabled()) {
+            return deletePods(set, foreignPods, "belong to another set");
         }
         // Adopt pods only after Velero has restored their volumes, because a rolling update may delete an adopted pod.
         // If the set's Secrets were not restored, do not wait: the pods cannot start until the operator has adopted
@@ -286,13 +286,13 @@ public final class SetRecovery {
                             PatchContext.of(PatchType.JSON_MERGE),
                             json(Map.of("metadata", Map.of("annotations", missing))));
             env.metrics().wrote("persistentvolumeclaim");
-            sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
+            sources.pvcs.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
         }
     }
 
     private StoredData cached(RedisReplicaSet set) {
         return new StoredData(
-                set, sources.claims.getSecondaryResources(set), setPods.labelled(set));
+                set, sources.pvcs.getSecondaryResources(set), setPods.labelled(set));
     }
 
     private StoredData live(RedisReplicaSet set) {

@@ -109,8 +109,8 @@ public final class SetSecrets implements ProfileStore {
 
     /// Returns when the Secrets must be reread, capped at `latest`.
     public Instant nextReconcileAt(Instant latest) {
-        Instant look = rereadAt.plus(SLACK);
-        return look.isAfter(clock.instant()) && look.isBefore(latest) ? look : latest;
+        Instant deadline = rereadAt.plus(SLACK);
+        return deadline.isAfter(clock.instant()) && deadline.isBefore(latest) ? deadline : latest;
     }
 
     /// Rereads the Secrets if due, or if the spec or an annotation has changed. A failover needs only the internal
@@ -249,8 +249,8 @@ public final class SetSecrets implements ProfileStore {
     ///
     /// @param latest the CAs as PEM; empty for no TLS, or a blank string to keep the published ones
     public void offerTls(Optional<String> latest) {
-        Map<String, String> told = ofConnection == null ? Map.of() : TlsSecret.files(ofConnection);
-        authorities = latest.map(text -> text.isBlank() ? told.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
+        Map<String, String> publishedFiles = ofConnection == null ? Map.of() : TlsSecret.files(ofConnection);
+        authorities = latest.map(text -> text.isBlank() ? publishedFiles.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
     }
 
     /// Sets the external address to publish in the connection Secret.

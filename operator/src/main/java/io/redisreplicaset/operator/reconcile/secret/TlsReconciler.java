@@ -94,18 +94,18 @@ public final class TlsReconciler {
         if (!isInUse(set) || (rereadAt.isAfter(now) && !ReconcilePredicate.isChange(set, readFor))) {
             return;
         }
-        boolean isShownToNodes = Stream.concat(Stream.of(TlsSetup.wantedBy(set.getSpec())), present(set).stream())
+        boolean needsClientAuth = Stream.concat(Stream.of(TlsSetup.wantedBy(set.getSpec())), present(set).stream())
                 .anyMatch(setup -> setup.clientAuth() != ClientAuth.NONE);
-        secrets.read(set, isShownToNodes, env.wallClock().instant());
+        secrets.read(set, needsClientAuth, env.wallClock().instant());
         readFor = set;
         rereadAt = now.plus(secrets.isUsable() ? REREAD_AFTER : REREAD_INVALID_AFTER);
     }
 
     /// Returns when missing or invalid TLS Secrets are reread, capped at `latest`.
     public Instant nextReconcileAt(Instant latest) {
-        boolean isAmiss =
+        boolean hasProblem =
                 report.isPresent() && (!secrets.isUsable() || secrets.refusal().isPresent());
-        return isAmiss && rereadAt.isBefore(latest) ? rereadAt : latest;
+        return hasProblem && rereadAt.isBefore(latest) ? rereadAt : latest;
     }
 
     /// Takes the next step of a certificate renewal, unless a failover is in progress.

@@ -37,11 +37,11 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
     /// @return a message for each object whose change the API server refused
     List<String> reconcile(RedisReplicaSet set) {
         List<String> refusals = new ArrayList<>();
-        for (PersistentVolumeClaim pvc : sources.claims.getSecondaryResources(set)) {
+        for (PersistentVolumeClaim pvc : sources.pvcs.getSecondaryResources(set)) {
             PvcName.parse(set.getMetadata().getName(), pvc.getMetadata().getName())
                     .flatMap(name -> NodeVolumes.pvc(set, name))
                     .flatMap(desired -> UserMetadata.updated(desired.getMetadata(), pvc.getMetadata()))
-                    .flatMap(metadata -> write(pvc, sources.claims, () -> patch(pvc, metadata)))
+                    .flatMap(metadata -> write(pvc, sources.pvcs, () -> patch(pvc, metadata)))
                     .ifPresent(refusals::add);
         }
         for (EndpointSlice slice : sources.slices.getSecondaryResources(set)) {

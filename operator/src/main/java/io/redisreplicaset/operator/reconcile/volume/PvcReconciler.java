@@ -145,7 +145,7 @@ public final class PvcReconciler {
 
     /// Returns the set's PVCs from the informer cache.
     public MemberPvcs of(RedisReplicaSet set) {
-        return new MemberPvcs(set.getMetadata().getName(), sources.claims.getSecondaryResources(set));
+        return new MemberPvcs(set.getMetadata().getName(), sources.pvcs.getSecondaryResources(set));
     }
 
     /// Sets the label [Labels#REPLACED], or removes it. A PVC that the user created gets the set's labels too, so that
@@ -174,8 +174,8 @@ public final class PvcReconciler {
     /// Deletes a data node's PVC on scale-down, if the reclaim policy is Delete.
     public void delete(RedisReplicaSet set, int ordinal) {
         if (set.getSpec().persistence().reclaimPolicy() == ReclaimPolicy.DELETE) {
-            current(set, ordinal).ifPresent(claim -> {
-                client.resource(claim).delete();
+            current(set, ordinal).ifPresent(existingPvc -> {
+                client.resource(existingPvc).delete();
                 metrics.wrote("persistentvolumeclaim");
             });
         }
@@ -186,10 +186,10 @@ public final class PvcReconciler {
     /// @return an error message for each PVC update that the API server rejected
     List<String> reconcile(RedisReplicaSet set) {
         List<String> refusals = new ArrayList<>();
-        for (PersistentVolumeClaim claim : sources.claims.getSecondaryResources(set)) {
-            PvcName.parse(set.getMetadata().getName(), claim.getMetadata().getName()).stream()
+        for (PersistentVolumeClaim existingPvc : sources.pvcs.getSecondaryResources(set)) {
+            PvcName.parse(set.getMetadata().getName(), existingPvc.getMetadata().getName()).stream()
                     .flatMap(name -> NodeVolumes.pvc(set, name).stream())
-                    .forEach(wanted -> change(claim, difference(wanted, claim), refusals::add));
+                    .forEach(wanted -> change(existingPvc, difference(wanted, existingPvc), refusals::add));
         }
         return refusals.stream().sorted().toList();
     }
@@ -201,17 +201,17 @@ public final class PvcReconciler {
             String node = view.intent().name(ordinal);
             current(set, ordinal)
                     .filter(PvcReconciler::isBound)
-                    .ifPresent(claim -> volumes.add(new VolumePlan.Volume(
-                            claim.getMetadata().getName(),
+                    .ifPresent(existingPvc -> volumes.add(new VolumePlan.Volume(
+                            existingPvc.getMetadata().getName(),
                             view.record().isMaster(node),
-                            bytes(claim.getSpec().getResources().getRequests()),
-                            bytes(claim.getStatus().getCapacity()),
+                            bytes(existingPvc.getSpec().getResources().getRequests()),
+                            bytes(existingPvc.getStatus().getCapacity()),
                             view.fresh(node)
                                     .map(status -> status.disk().space())
                                     .orElse(DiskSpace.UNKNOWN),
-                            Objects.toString(claim.getSpec().getStorageClassName(), ""),
-                            claim.isMarkedForDeletion(),
-                            hasOwnRequest(claim))));
+                            Objects.toString(existingPvc.getSpec().getStorageClassName(), ""),
+                            existingPvc.isMarkedForDeletion(),
+                            hasOwnRequest(existingPvc))));
         }
         return volumes;
     }
@@ -231,11 +231,11 @@ public final class PvcReconciler {
         Map<String, Object> patch = Map.of(
                 "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
                 "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
-        Optional<PersistentVolumeClaim> claim = sources.claims.get(
-                new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
+        Optional<PersistentVolumeClaim> existingPvc = sources.pvcs.get(
+                new ResourceID(growth.pvc(), set.getMetadata().getNamespace()));
         List<String> refusals = new ArrayList<>();
-        if (claim.isPresent() && change(claim.get(), patch, refusals::add)) {
-            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " is being resized to " + growth.size());
+        if (existingPvc.isPresent() && change(existingPvc.get(), patch, refusals::add)) {
+            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.pvc() + " is being resized to " + growth.size());
         }
         return refusals;
     }
@@ -251,7 +251,7 @@ public final class PvcReconciler {
                             PatchContext.of(PatchType.JSON_MERGE),
                             client.getKubernetesSerialization().asJson(patch));
             metrics.wrote("persistentvolumeclaim");
-            sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
+            sources.pvcs.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
             return true;
         } catch (KubernetesClientException refused) {
             // Report the rejection instead of throwing, so that a StorageClass without volume expansion does not fail

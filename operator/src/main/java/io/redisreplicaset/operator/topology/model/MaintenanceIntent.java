@@ -8,7 +8,7 @@ import java.util.Set;
 /// @param maxFanOut the maximum number of direct replicas per data node in a tree
 /// @param fencedNodes data nodes that are out of service, but still replicate and vote
 /// @param hibernated whether all data nodes should be stopped
-public record MaintenanceIntent(int maxFanOut, RolloutGates pace, Set<String> fencedNodes, boolean hibernated) {
+public record MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<String> fencedNodes, boolean hibernated) {
     public static final MaintenanceIntent DEFAULT = new MaintenanceIntent(2, RolloutGates.DEFAULT, Set.of(), false);
 
     public MaintenanceIntent {
@@ -20,7 +20,7 @@ public record MaintenanceIntent(int maxFanOut, RolloutGates pace, Set<String> fe
 
     public MaintenanceIntent withUpdateHeld(RolloutGates.Hold why) {
         RolloutGates held =
-                new RolloutGates(pace.masterIsApproved(), pace.stabilization(), pace.maxLagBytes(), Optional.of(why));
+                new RolloutGates(rolloutGates.masterIsApproved(), rolloutGates.stabilization(), rolloutGates.maxLagBytes(), Optional.of(why));
         return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated);
     }
 }

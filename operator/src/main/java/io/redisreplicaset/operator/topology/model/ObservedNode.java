@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param label the value of its role label
 /// @param status its last status reply, or the reason why there is none
 /// @param refusal the last command that it rejected
-/// @param trouble why it is not running; empty if it is running or starting normally
+/// @param failure why it is not running; empty if it is running or starting normally
 public record ObservedNode(
         String name,
         Optional<Address> address,
@@ -28,11 +28,11 @@ public record ObservedNode(
         Optional<NodeRole> label,
         Observation<NodeStatus> status,
         Optional<RejectedCommand> refusal,
-        Optional<NodeFailure> trouble) {
+        Optional<NodeFailure> failure) {
     /// Returns a copy with the given status.
     public ObservedNode withStatus(Observation<NodeStatus> answer) {
         return new ObservedNode(
-                name, address, deleting, readySince, seenSince, restarted, revision, label, answer, refusal, trouble);
+                name, address, deleting, readySince, seenSince, restarted, revision, label, answer, refusal, failure);
     }
 
     public boolean isReady() {
@@ -51,7 +51,7 @@ public record ObservedNode(
 
     /// Whether the process exits with an error, most likely over configuration that other data nodes would reject too.
     public boolean refusesToRun() {
-        return trouble.filter(NodeFailure::isRefusal).isPresent();
+        return failure.filter(NodeFailure::isRefusal).isPresent();
     }
 
     public boolean hasRefused(String command, long epoch) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// All existing data nodes of a replica set, sorted by ordinal.
 ///
 /// @param endpoint the master Service's endpoint; empty in a runtime that routes clients by the role label
-public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, Hosts hosts) {
+public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, KubernetesNodes hosts) {
     public ObservedSet {
         nodes = nodes.stream()
                 .sorted(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())))
@@ -17,7 +17,7 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
 
     /// Creates an observation without information about Kubernetes nodes.
     public ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint) {
-        this(nodes, endpoint, Hosts.UNKNOWN);
+        this(nodes, endpoint, KubernetesNodes.UNKNOWN);
     }
 
     /// Creates an observation for a runtime that routes clients by the role label.
@@ -25,7 +25,7 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
         this(nodes, Optional.empty());
     }
 
-    public ObservedSet on(Hosts known) {
+    public ObservedSet on(KubernetesNodes known) {
         return new ObservedSet(nodes, endpoint, known);
     }
 

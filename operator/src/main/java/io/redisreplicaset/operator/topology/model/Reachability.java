@@ -26,7 +26,7 @@ public record Reachability(ClusterView view) {
     public Optional<Instant> unreachableAt(ObservedNode node) {
         return answers(node)
                 ? Optional.empty()
-                : Optional.of(lastHeardByPeers(node)
+                : Optional.of(lastPeerHeartbeat(node)
                         .orElse(node.seenSince())
                         .plus(view.intent().detectionTimeout()));
     }
@@ -52,7 +52,7 @@ public record Reachability(ClusterView view) {
     }
 
     /// Returns when any peer last received a heartbeat from the data node, on the coordinator's clock.
-    public Optional<Instant> lastHeardByPeers(ObservedNode node) {
+    public Optional<Instant> lastPeerHeartbeat(ObservedNode node) {
         String address = node.address().map(Address::toString).orElse("");
         return view.observed().nodes().stream()
                 .flatMap(witness -> view

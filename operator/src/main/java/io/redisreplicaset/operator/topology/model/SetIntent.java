@@ -34,7 +34,7 @@ public record SetIntent(
         Optional<String> switchoverTo,
         OptionalLong allowDataLoss,
         boolean hasOwnConfig,
-        MaintenanceIntent upkeep,
+        MaintenanceIntent maintenance,
         boolean isRestored) {
     public SetIntent {
         if (replicas < 1) {
@@ -76,12 +76,12 @@ public record SetIntent(
                 switchoverTo,
                 allowDataLoss,
                 hasOwnConfig,
-                upkeep,
+                maintenance,
                 fromBackup);
     }
 
     public boolean fences(String name) {
-        return upkeep.fencedNodes().contains(name);
+        return maintenance.fencedNodes().contains(name);
     }
 
     /// Whether a deleted and re-created data node gets its disk back.

@@ -4,7 +4,7 @@
 /// |---|---|
 /// | [ClusterView] | all inputs to a decision, at one instant |
 /// | [ObservedSet], [ObservedNode] | the existing data nodes; one of them |
-/// | [Hosts] | the zones of their Kubernetes nodes, and which are being drained |
+/// | [KubernetesNodes] | the zones of their Kubernetes nodes, and which are being drained |
 /// | [Observation] | a timestamped observation: unknown does not mean absent |
 /// | [NodeStatus], [DiskSpace] | a data node's reported status; its disk usage |
 /// | [Activity] | how long a data node has been busy or stalled |

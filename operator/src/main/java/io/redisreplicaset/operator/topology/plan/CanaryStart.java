@@ -31,7 +31,7 @@ final class CanaryStart {
     static List<Action> replacements(ClusterView view) {
         return view.observed().nodes().stream()
                 .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
-                .filter(node -> (node.trouble().isPresent() || node.address().isEmpty()) && !node.deleting())
+                .filter(node -> (node.failure().isPresent() || node.address().isEmpty()) && !node.deleting())
                 .filter(node -> !node.revision().equals(view.intent().revision()))
                 .<Action>map(node ->
                         new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The planner's result: actions to execute now, and optionally a change that needs a new epoch.
-public record Plan(List<Action> actions, Optional<EpochChangeRequest> wish) {
+public record Plan(List<Action> actions, Optional<EpochChangeRequest> request) {
     public Plan {
         actions = List.copyOf(actions);
     }

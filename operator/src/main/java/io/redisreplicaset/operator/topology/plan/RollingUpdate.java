@@ -52,11 +52,11 @@ final class RollingUpdate {
     }
 
     private static Plan held(RolloutGates.Hold hold) {
-        List<Action> said = switch (hold) {
+        List<Action> events = switch (hold) {
             case RolloutGates.Hold.Refused(String why) -> List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, why));
             case RolloutGates.Hold.Undecided() -> List.of();
         };
-        return new Plan(said, Optional.empty());
+        return new Plan(events, Optional.empty());
     }
 
     /// Returns the replica that the rolling update replaces next. There is no need to make it a voter before then.
@@ -74,7 +74,7 @@ final class RollingUpdate {
         return view.wantedNodes().stream()
                 .filter(node -> !node.revision().equals(view.intent().revision()))
                 .sorted(Comparator.comparing(
-                                (ObservedNode node) -> node.trouble().isEmpty())
+                                (ObservedNode node) -> node.failure().isEmpty())
                         .thenComparing(node -> failure(view, node).isEmpty())
                         .thenComparing(TopologyPlanner.highestOrdinalFirst()))
                 .toList();
@@ -179,13 +179,13 @@ final class RollingUpdate {
         Optional<NodeStatus> status = view.fresh(node);
         boolean isBack =
                 status.filter(known -> view.isSynced(known) && known.intact()).isPresent();
-        if (isBack || node.trouble().isPresent() || failure(view, node).isPresent()) {
+        if (isBack || node.failure().isPresent() || failure(view, node).isPresent()) {
             return false;
         }
-        boolean comesForward = status.filter(known ->
+        boolean isProgressing = status.filter(known ->
                         known.history().loadedPercent() < 100 || known.link().status() == LinkStatus.SYNC)
                 .isPresent();
-        return comesForward || node.seenSince().plus(Deadlines.RESYNC_START).isAfter(view.now());
+        return isProgressing || node.seenSince().plus(Deadlines.RESYNC_START).isAfter(view.now());
     }
 
     /// Whether the replica reports that its data is unreliable, so that deleting it costs no redundancy.
@@ -241,7 +241,7 @@ final class RollingUpdate {
             if (isNew && node.refusesToRun()) {
                 actions.add(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        node.trouble().orElseThrow().sentence() + "; the update is halted until it is healthy",
+                        node.failure().orElseThrow().sentence() + "; the update is halted until it is healthy",
                         node.name()));
             } else if (failure.isPresent()) {
                 actions.add(Action.emit(
@@ -260,7 +260,7 @@ final class RollingUpdate {
     }
 
     private static RolloutGates pace(ClusterView view) {
-        return view.intent().upkeep().pace();
+        return view.intent().maintenance().rolloutGates();
     }
 
     private static Plan emitting(Reason reason, String message, String node) {

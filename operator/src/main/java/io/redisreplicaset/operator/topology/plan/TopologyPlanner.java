@@ -4,7 +4,7 @@ import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import io.redisreplicaset.operator.topology.model.SetIntent;
@@ -68,7 +68,7 @@ public final class TopologyPlanner {
         }
         Plan update = update(view, master);
         actions.addAll(update.actions());
-        return new Plan(actions, update.wish());
+        return new Plan(actions, update.request());
     }
 
     /// Plans the rolling update, which has the lowest priority: any other feasible epoch change goes first.
@@ -104,9 +104,9 @@ public final class TopologyPlanner {
     private static List<Action> follow(
             ObservedNode node, NodeStatus status, long epoch, String upstream, Address address) {
         boolean isStaleMaster = status.role() == NodeRole.MASTER && status.epoch() < epoch;
-        boolean isAtHome = status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
+        boolean hasDesiredUpstream = status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
         boolean mayFollow = status.promisedEpoch() <= epoch && (status.role() != NodeRole.MASTER || isStaleMaster);
-        if (!mayFollow || (status.role() == NodeRole.REPLICA && isAtHome)) {
+        if (!mayFollow || (status.role() == NodeRole.REPLICA && hasDesiredUpstream)) {
             return List.of();
         }
         List<Action> actions = new ArrayList<>();
@@ -237,7 +237,7 @@ public final class TopologyPlanner {
     }
 
     private static Optional<EpochChangeRequest> requestedSwitchover(ClusterView view, ObservedNode master) {
-        Hosts hosts = view.observed().hosts();
+        KubernetesNodes hosts = view.observed().hosts();
         return view.intent()
                 .switchoverTo()
                 .filter(name -> !name.equals(master.name()))
@@ -285,7 +285,7 @@ public final class TopologyPlanner {
     /// machine may not wait for a graceful shutdown. An updated master never hands over to an outdated node: the
     /// update would undo that.
     private static Optional<EpochChangeRequest> switchoverFromLeavingHost(ClusterView view, ObservedNode master) {
-        Hosts hosts = view.observed().hosts();
+        KubernetesNodes hosts = view.observed().hosts();
         String revision = view.intent().revision();
         return SwitchoverTargets.best(view)
                 .filter(target -> hosts.isLeaving(master.name()) && !hosts.isLeaving(target.name()))

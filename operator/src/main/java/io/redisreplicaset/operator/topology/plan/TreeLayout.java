@@ -1,5 +1,5 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,13 +24,13 @@ import java.util.function.Predicate;
 /// gets the first node of each unreached zone, and then more from its own. Nodes with an unknown zone fill the
 /// remaining slots, so an unscheduled pod displaces no other node.
 final class TreeLayout {
-    private final Hosts hosts;
+    private final KubernetesNodes hosts;
     private final List<String> unplaced;
     private final Set<Optional<String>> reachedZones = new HashSet<>();
     private final Map<String, String> parents = new HashMap<>();
 
     /// @param replicas in the order of their ordinals
-    TreeLayout(String master, List<String> replicas, int fanOut, Hosts hosts) {
+    TreeLayout(String master, List<String> replicas, int fanOut, KubernetesNodes hosts) {
         this.hosts = hosts;
         this.unplaced = new ArrayList<>(replicas);
         reachedZones.add(hosts.zoneOf(master));

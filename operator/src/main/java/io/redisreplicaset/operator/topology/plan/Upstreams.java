@@ -3,7 +3,7 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.Hosts;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.Deadlines;
@@ -67,13 +67,13 @@ final class Upstreams {
                 .filter(name -> !name.equals(master.name()))
                 .toList();
         return switch (view.intent().topology()) {
-            case STAR -> new TreeLayout(master.name(), replicas, replicas.size(), Hosts.UNKNOWN);
-            case CHAIN -> new TreeLayout(master.name(), replicas, 1, Hosts.UNKNOWN);
+            case STAR -> new TreeLayout(master.name(), replicas, replicas.size(), KubernetesNodes.UNKNOWN);
+            case CHAIN -> new TreeLayout(master.name(), replicas, 1, KubernetesNodes.UNKNOWN);
             case TREE ->
                 new TreeLayout(
                         master.name(),
                         replicas,
-                        view.intent().upkeep().maxFanOut(),
+                        view.intent().maintenance().maxFanOut(),
                         view.observed().hosts());
         };
     }

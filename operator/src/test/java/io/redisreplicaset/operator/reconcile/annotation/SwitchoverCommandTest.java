@@ -77,7 +77,7 @@ final class SwitchoverCommandTest {
     }
 
     @Test
-    void a_failure_that_nobody_asked_for_is_nobodys() {
+    void a_failure_without_a_request_is_ignored() {
         assertThat(SwitchoverCommand.NONE.failed().hasFailed()).isFalse();
     }
 

@@ -49,7 +49,7 @@ final class PodWriteCacheTest {
     }
 
     @Test
-    void a_pod_whose_end_was_heard_before_the_answer_to_a_write_is_gone_as_well() {
+    void a_pod_whose_delete_event_precedes_a_write_response_stays_deleted() {
         overlay.gone(TestPods.atVersion(pod, 110));
 
         overlay.wrote(TestPods.atVersion(pod, 109));

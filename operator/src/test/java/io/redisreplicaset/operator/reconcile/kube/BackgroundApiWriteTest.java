@@ -15,43 +15,43 @@ import org.junit.jupiter.api.Test;
 final class BackgroundApiWriteTest {
     private static final Instant NEVER = Instant.MAX;
 
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> reported = new CopyOnWriteArrayList<>();
     private final AtomicInteger wakes = new AtomicInteger();
     private final AtomicInteger tries = new AtomicInteger();
     private volatile Instant now = Instant.EPOCH;
-    private final BackgroundApiWrite chore = new BackgroundApiWrite(
-            () -> now, new Obstacles(() -> now, told::add, () -> {}).source("work"), wakes::incrementAndGet);
+    private final BackgroundApiWrite apiWrite = new BackgroundApiWrite(
+            () -> now, new Obstacles(() -> now, reported::add, () -> {}).source("work"), wakes::incrementAndGet);
 
     @Test
-    void work_that_hangs_is_left_behind_is_not_begun_twice_and_asks_for_a_pass_at_its_end()
+    void a_hanging_write_runs_once_in_the_background_and_then_requests_a_reconcile()
             throws InterruptedException {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
 
-        chore.run(set(1), answer::join);
-        chore.run(set(2), this::refused);
+        apiWrite.run(set(1), answer::join);
+        apiWrite.run(set(2), this::refused);
 
-        assertThat(chore.hasTried(set(1))).isFalse();
+        assertThat(apiWrite.hasTried(set(1))).isFalse();
         answer.complete(List.of());
         await().until(() -> wakes.get() == 1);
         assertThat(tries).hasValue(0);
-        assertThat(chore.hasTried(set(1))).isTrue();
-        assertThat(chore.hasTried(set(2))).isFalse();
-        assertThat(chore.nextReconcileAt(NEVER)).isEqualTo(NEVER);
+        assertThat(apiWrite.hasTried(set(1))).isTrue();
+        assertThat(apiWrite.hasTried(set(2))).isFalse();
+        assertThat(apiWrite.nextReconcileAt(NEVER)).isEqualTo(NEVER);
     }
 
     @Test
-    void refused_work_is_tried_again_after_a_pause_and_reported_each_time() throws InterruptedException {
+    void a_refused_write_is_retried_after_a_backoff_and_reported_each_time() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
         runAfter(BackgroundApiWrite.RETRY.minusSeconds(1), set(1));
         assertThat(tries).hasValue(1);
 
         runAfter(Duration.ofSeconds(1), set(1));
         assertThat(tries).hasValue(2);
-        assertThat(told).hasSize(2).allMatch(message -> message.startsWith("denied. "));
+        assertThat(reported).hasSize(2).allMatch(message -> message.startsWith("denied. "));
     }
 
     @Test
-    void a_change_of_the_set_ends_the_pause() throws InterruptedException {
+    void a_change_of_the_set_ends_the_backoff() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
 
         runAfter(Duration.ZERO, set(2));
@@ -65,38 +65,38 @@ final class BackgroundApiWriteTest {
         runAfter(Duration.ZERO, set(1));
         now = now.plus(BackgroundApiWrite.RETRY);
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
-        chore.run(set(1), answer::join);
-        assertThat(chore.hasTried(set(1))).isTrue();
+        apiWrite.run(set(1), answer::join);
+        assertThat(apiWrite.hasTried(set(1))).isTrue();
 
-        chore.run(set(2), this::refused);
-        assertThat(chore.hasTried(set(2))).isFalse();
+        apiWrite.run(set(2), this::refused);
+        assertThat(apiWrite.hasTried(set(2))).isFalse();
 
         int wakesBefore = wakes.get();
         answer.complete(List.of("denied"));
         await().until(() ->
-                wakes.get() > wakesBefore && !chore.nextReconcileAt(NEVER).equals(NEVER));
-        assertThat(chore.hasTried(set(2))).isFalse();
+                wakes.get() > wakesBefore && !apiWrite.nextReconcileAt(NEVER).equals(NEVER));
+        assertThat(apiWrite.hasTried(set(2))).isFalse();
 
         runAfter(Duration.ZERO, set(2));
-        assertThat(chore.hasTried(set(2))).isTrue();
+        assertThat(apiWrite.hasTried(set(2))).isTrue();
     }
 
     @Test
     void a_spec_stays_tried_while_slow_work_is_done_for_it_again() throws InterruptedException {
-        chore.run(set(1), List::of);
-        await().until(() -> chore.hasTried(set(1)));
+        apiWrite.run(set(1), List::of);
+        await().until(() -> apiWrite.hasTried(set(1)));
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
 
-        chore.run(set(1), answer::join);
+        apiWrite.run(set(1), answer::join);
 
-        assertThat(chore.hasTried(set(1))).isTrue();
+        assertThat(apiWrite.hasTried(set(1))).isTrue();
         answer.complete(List.of());
     }
 
     private void runAfter(Duration wait, RedisReplicaSet set) throws InterruptedException {
         now = now.plus(wait);
-        chore.run(set, this::refused);
-        await().until(() -> !chore.nextReconcileAt(NEVER).equals(NEVER));
+        apiWrite.run(set, this::refused);
+        await().until(() -> !apiWrite.nextReconcileAt(NEVER).equals(NEVER));
     }
 
     private List<String> refused() {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReconcilePredicateTest {
     @Test
-    void a_status_of_our_own_is_not() {
+    void a_status_update_triggers_no_reconcile() {
         RedisReplicaSet after = changed(meta -> meta.withResourceVersion("2"));
         after.setStatus(
                 RedisReplicaSetStatus.empty().toBuilder().phase(Phase.RUNNING).build());
@@ -21,27 +21,27 @@ final class ReconcilePredicateTest {
     }
 
     @Test
-    void a_spec_is() {
+    void a_spec_change_triggers_a_reconcile() {
         assertThat(ReconcilePredicate.isChange(changed(meta -> meta.withGeneration(2L)), set()))
                 .isTrue();
     }
 
     @Test
-    void an_annotation_is_since_it_may_be_a_command() {
+    void an_annotation_triggers_a_reconcile_since_it_may_be_a_command() {
         assertThat(ReconcilePredicate.isChange(
                         changed(meta -> meta.addToAnnotations("redisreplicaset.io/switchover-to", "cache-1")), set()))
                 .isTrue();
     }
 
     @Test
-    void the_beginning_of_its_end_is() {
+    void a_deletion_timestamp_triggers_a_reconcile() {
         assertThat(ReconcilePredicate.isChange(
                         changed(meta -> meta.withDeletionTimestamp("2026-11-25T12:00:00Z")), set()))
                 .isTrue();
     }
 
     @Test
-    void another_set_of_the_same_name_is() {
+    void a_recreated_set_triggers_a_reconcile() {
         assertThat(ReconcilePredicate.isChange(changed(meta -> meta.withUid("another")), set()))
                 .isTrue();
     }

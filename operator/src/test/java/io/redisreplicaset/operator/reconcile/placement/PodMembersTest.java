@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.reconcile.placement;
 import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
-import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,8 +27,8 @@ final class PodMembersTest {
                 Pod.class);
     }
 
-    private static Host host(String ready) {
-        return Host.of(YAML.unmarshal(
+    private static KubernetesNode host(String ready) {
+        return KubernetesNode.of(YAML.unmarshal(
                 "metadata: {name: worker, labels: {pool: data, cores: '8'}}\n"
                         + "status: {conditions: [{type: Ready, status: '" + ready + "'}]}",
                 Node.class));
@@ -48,7 +48,7 @@ final class PodMembersTest {
     void without_the_right_to_read_nodes_the_pod_shows_that_its_node_is_lost(String conditions, boolean isLost) {
         Member member = PodMembers.of(pod("{nodeName: worker}", conditions), Optional.empty(), _ -> Optional.empty());
 
-        assertThat(member.lostHost().isPresent()).isEqualTo(isLost);
+        assertThat(member.lostKubernetesNode().isPresent()).isEqualTo(isLost);
     }
 
     @Test
@@ -57,12 +57,12 @@ final class PodMembersTest {
         Optional<PersistentVolumeClaim> pvc =
                 Optional.of(pvc("{annotations: {volume.kubernetes.io/selected-node: worker}}"));
 
-        assertThat(PodMembers.of(pending, pvc, _ -> Optional.of(host("True"))).lostHost())
+        assertThat(PodMembers.of(pending, pvc, _ -> Optional.of(host("True"))).lostKubernetesNode())
                 .isEmpty();
         assertThat(PodMembers.of(pending, pvc, _ -> Optional.of(host("Unknown")))
-                        .lostHost())
+                        .lostKubernetesNode())
                 .isPresent();
-        assertThat(PodMembers.of(pending, pvc, _ -> Optional.empty()).lostHost())
+        assertThat(PodMembers.of(pending, pvc, _ -> Optional.empty()).lostKubernetesNode())
                 .isPresent();
     }
 
@@ -73,7 +73,7 @@ final class PodMembersTest {
                 "[{type: PodScheduled, status: 'False', message: '1 were unschedulable, 2 had volume node affinity conflict'}]");
 
         assertThat(PodMembers.of(drained, Optional.of(pvc("{name: static}")), _ -> Optional.empty())
-                        .lostHost())
+                        .lostKubernetesNode())
                 .isEmpty();
     }
 

@@ -1,5 +1,5 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.informer.Host;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ final class SetHostsTest {
     private static SetHosts hosts(String spec) {
         Node node = YAML.unmarshal(
                 "metadata: {name: h, labels: {topology.kubernetes.io/zone: north}}\nspec: " + spec, Node.class);
-        return new SetHosts(_ -> Optional.of(Host.of(node)));
+        return new SetHosts(_ -> Optional.of(KubernetesNode.of(node)));
     }
 
     private static List<Pod> pod(String tolerations) {
@@ -36,7 +36,7 @@ final class SetHostsTest {
     }
 
     @Test
-    void a_taint_counts_unless_the_pod_bears_it_for_ever() {
+    void a_taint_counts_unless_the_pod_tolerates_it_indefinitely() {
         assertThat(List.of(
                         "",
                         "{key: other, operator: Exists}",
@@ -51,7 +51,7 @@ final class SetHostsTest {
     }
 
     @Test
-    void conditions_and_wishes_move_no_master() {
+    void condition_taints_and_prefer_no_schedule_move_no_master() {
         assertThat(leaving("{taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}", ""))
                 .isEmpty();
         assertThat(leaving("{taints: [{key: idle, effect: PreferNoSchedule}]}", ""))

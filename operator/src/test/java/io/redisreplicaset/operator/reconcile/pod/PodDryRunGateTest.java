@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,17 +19,17 @@ final class PodDryRunGateTest {
     private static final Optional<String> TAKEN = Optional.empty();
     private static final Optional<String> REFUSED = Optional.of("no");
 
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
     private final Queue<Runnable> underWay = new ArrayDeque<>();
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> notifications = new ArrayList<>();
     private final PodDryRunGate trial = new PodDryRunGate(
             () -> set.now,
             underWay::add,
-            new Obstacles(() -> set.now, heard::add, () -> {}).source("trial"),
-            () -> heard.add("wake"));
+            new Obstacles(() -> set.now, notifications::add, () -> {}).source("trial"),
+            () -> notifications.add("wake"));
 
     private void run(Optional<String> answer, String... pods) {
-        trial.run(new PodDryRunGate.Question(set.revision, Set.of(pods)), () -> answer);
+        trial.run(new PodDryRunGate.Inputs(set.revision, Set.of(pods)), () -> answer);
     }
 
     private static String reported(String refusal) {
@@ -41,7 +41,7 @@ final class PodDryRunGateTest {
     }
 
     private Optional<Hold> hold() {
-        return trial.applyTo(set.intent()).upkeep().pace().hold();
+        return trial.applyTo(set.intent()).maintenance().rolloutGates().hold();
     }
 
     @Test
@@ -56,7 +56,7 @@ final class PodDryRunGateTest {
         run(TAKEN);
 
         assertThat(hold()).isEmpty();
-        assertThat(heard).containsExactly("wake");
+        assertThat(notifications).containsExactly("wake");
         assertThat(underWay).isEmpty();
     }
 
@@ -75,7 +75,7 @@ final class PodDryRunGateTest {
         assertThat(trial.nextReconcileAt(Instant.MAX)).isEqualTo(Instant.MAX);
         answer();
 
-        assertThat(heard).containsExactly(reported("no"), "wake", reported("no"), "wake");
+        assertThat(notifications).containsExactly(reported("no"), "wake", reported("no"), "wake");
     }
 
     @Test
@@ -111,12 +111,12 @@ final class PodDryRunGateTest {
     }
 
     @Test
-    void a_trial_that_breaks_is_told_as_a_refusal() {
-        trial.run(new PodDryRunGate.Question(set.revision, Set.of()), () -> {
+    void a_dry_run_that_throws_is_reported_as_a_refusal() {
+        trial.run(new PodDryRunGate.Inputs(set.revision, Set.of()), () -> {
             throw new IllegalStateException("broken");
         });
         answer();
 
-        assertThat(heard).containsExactly(reported("the pod dry run failed: broken"), "wake");
+        assertThat(notifications).containsExactly(reported("the pod dry run failed: broken"), "wake");
     }
 }

@@ -127,7 +127,7 @@ final class PodFailureReasonTest {
     }
 
     @Test
-    void a_pod_that_finds_no_host_says_why() {
+    void an_unschedulable_pod_reports_why() {
         Pod pod = new PodBuilder(TestPods.created("cache-1"))
                 .editStatus()
                 .addNewCondition()
@@ -144,7 +144,7 @@ final class PodFailureReasonTest {
     }
 
     @Test
-    void a_pod_that_is_on_its_way_out_is_nobodys_trouble() {
+    void a_terminating_pod_has_no_failure_reason() {
         assertThat(trouble(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
                 .isEmpty();
     }

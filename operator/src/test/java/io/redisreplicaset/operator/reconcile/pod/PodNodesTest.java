@@ -51,7 +51,7 @@ final class PodNodesTest {
     }
 
     @Test
-    void a_pod_on_a_host_that_is_not_heard_from_is_not_ready() {
+    void a_pod_on_an_unreachable_kubernetes_node_is_not_ready() {
         Pod lost = TestPods.withReady(TestPods.running("cache-1"), "Unknown");
 
         assertThat(node(lost).ready()).isFalse();

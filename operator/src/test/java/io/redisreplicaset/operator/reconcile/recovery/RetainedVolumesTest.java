@@ -23,20 +23,20 @@ final class RetainedVolumesTest {
 
     @Test
     void volumes_of_an_earlier_set_bring_its_identity() {
-        assertThat(inheritance(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "old"))))
+        assertThat(inheritance(set, List.of(pvc("data-vault-0", "old"), pvc("data-vault-1", "old"))))
                 .isEqualTo(new RetainedVolumes.Volumes("old"));
     }
 
     @Test
     void volumes_of_its_own_are_none() {
         assertThat(inheritance(
-                        set, List.of(claim("data-vault-0", set.getMetadata().getUid()))))
+                        set, List.of(pvc("data-vault-0", set.getMetadata().getUid()))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
     void volumes_of_two_sets_are_for_a_person_to_sort() {
-        assertThat(inheritance(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "older"))))
+        assertThat(inheritance(set, List.of(pvc("data-vault-0", "old"), pvc("data-vault-1", "older"))))
                 .isEqualTo(new RetainedVolumes.Mixed(Set.of("old", "older")));
     }
 
@@ -44,7 +44,7 @@ final class RetainedVolumesTest {
     void a_set_that_has_begun_takes_on_no_other_identity() {
         set.setStatus(RedisReplicaSetStatus.empty().toBuilder().epoch(1).build());
 
-        assertThat(inheritance(set, List.of(claim("data-vault-3", "old")))).isEqualTo(new RetainedVolumes.Nothing());
+        assertThat(inheritance(set, List.of(pvc("data-vault-3", "old")))).isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
@@ -54,39 +54,39 @@ final class RetainedVolumesTest {
                 .build());
 
         assertThat(SetIdentity.of(set)).isEqualTo("old");
-        assertThat(inheritance(set, List.of(claim("data-vault-0", "old")))).isEqualTo(new RetainedVolumes.Nothing());
-        assertThat(inheritance(set, List.of(claim("data-vault-0", "older"))))
+        assertThat(inheritance(set, List.of(pvc("data-vault-0", "old")))).isEqualTo(new RetainedVolumes.Nothing());
+        assertThat(inheritance(set, List.of(pvc("data-vault-0", "older"))))
                 .isInstanceOf(RetainedVolumes.Blocked.class);
     }
 
     @Test
     void a_set_that_keeps_nothing_inherits_nothing() {
-        assertThat(inheritance(SpecYaml.set("vault", "{}"), List.of(claim("data-vault-0", "old"))))
+        assertThat(inheritance(SpecYaml.set("vault", "{}"), List.of(pvc("data-vault-0", "old"))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
-    void a_claim_that_is_going_or_is_none_of_a_nodes_does_not_count() {
-        PersistentVolumeClaim going = new PersistentVolumeClaimBuilder(claim("data-vault-0", "old"))
+    void a_terminating_or_unrelated_pvc_does_not_count() {
+        PersistentVolumeClaim going = new PersistentVolumeClaimBuilder(pvc("data-vault-0", "old"))
                 .editMetadata()
                 .withDeletionTimestamp("2026-11-25T12:00:00Z")
                 .endMetadata()
                 .build();
 
-        assertThat(inheritance(set, List.of(going, claim("data-vault-backup", "old"))))
+        assertThat(inheritance(set, List.of(going, pvc("data-vault-backup", "old"))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 
     @Test
     void a_snapshot_is_restored_only_where_there_are_no_volumes() {
-        RedisReplicaSet wish =
+        RedisReplicaSet restoring =
                 SpecYaml.set("vault", "persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: monday}");
 
-        assertThat(inheritance(wish, List.of())).isEqualTo(new RetainedVolumes.Snapshot("monday"));
-        assertThat(inheritance(wish, List.of(claim("data-vault-1", "old"))))
+        assertThat(inheritance(restoring, List.of())).isEqualTo(new RetainedVolumes.Snapshot("monday"));
+        assertThat(inheritance(restoring, List.of(pvc("data-vault-1", "old"))))
                 .isEqualTo(new RetainedVolumes.Volumes("old"));
         assertThat(inheritance(
-                        wish, List.of(claim("data-vault-0", wish.getMetadata().getUid()))))
+                        restoring, List.of(pvc("data-vault-0", restoring.getMetadata().getUid()))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 
@@ -94,7 +94,7 @@ final class RetainedVolumesTest {
         return RetainedVolumes.of(new StoredData(set, pvcs, List.of()), false);
     }
 
-    private static PersistentVolumeClaim claim(String name, String setId) {
+    private static PersistentVolumeClaim pvc(String name, String setId) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(name)

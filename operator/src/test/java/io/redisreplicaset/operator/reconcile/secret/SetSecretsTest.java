@@ -51,13 +51,13 @@ final class SetSecretsTest {
 
     @ParameterizedTest
     @CsvSource({"cache-auth, 255, 32", "cache-auth, 120, 513", "cache-internal, 255, 32", "cache-internal, 120, 513"})
-    void a_password_that_no_node_would_start_with_is_told_of_and_begins_no_rotation(String name, int octet, int count) {
+    void an_invalid_password_is_reported_and_starts_no_rotation(String name, int octet, int count) {
         SetSecrets secrets = ofANewOperator();
         assertThat(secrets.refresh(set)).isEmpty();
-        byte[] unfit = new byte[count];
-        Arrays.fill(unfit, (byte) octet);
+        byte[] invalid = new byte[count];
+        Arrays.fill(invalid, (byte) octet);
         Objects.requireNonNull(stored.get(name))
-                .setData(Map.of("password", Base64.getEncoder().encodeToString(unfit)));
+                .setData(Map.of("password", Base64.getEncoder().encodeToString(invalid)));
         now = now.plusSeconds(60);
 
         assertThat(secrets.refresh(set)).singleElement().asString().startsWith("Secret " + name + "[password]: wanted");
@@ -86,16 +86,16 @@ final class SetSecretsTest {
     }
 
     @Test
-    void a_hand_made_connection_secret_is_told_of_and_not_waited_for() {
+    void an_unowned_connection_secret_is_reported_and_not_waited_for() {
         Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty(), Optional.empty());
         foreign.getMetadata().setOwnerReferences(List.of());
         foreign.getMetadata().setLabels(Map.of());
         stored.put("cache-connection", foreign);
         SetSecrets secrets = ofANewOperator();
 
-        List<String> told = secrets.refresh(set);
+        List<String> reported = secrets.refresh(set);
 
         assertThat(secrets.isPublished()).isTrue();
-        assertThat(told).containsExactly("Secret cache-connection is not owned by this set, so the password is not written" + " to it");
+        assertThat(reported).containsExactly("Secret cache-connection is not owned by this set, so the password is not written" + " to it");
     }
 }

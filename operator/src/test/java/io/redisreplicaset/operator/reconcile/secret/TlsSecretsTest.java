@@ -85,7 +85,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void a_secret_that_is_missing_from_the_start_is_told_and_nothing_is_written() {
+    void a_secret_that_is_missing_from_the_start_is_reported_and_nothing_is_written() {
         TlsSecrets secrets = readByANewOperator(THEIRS, NOW);
 
         assertThat(secrets.refusal()).contains("spec.tls.secretName: wanted a Secret mine, got none");
@@ -118,7 +118,7 @@ final class TlsSecretsTest {
     }
 
     @Test
-    void a_secret_of_that_name_that_is_somebody_elses_is_left_alone() {
+    void an_unowned_secret_of_that_name_is_left_alone() {
         Secret foreign = TlsSecret.holding(OWN, "cache-tls-ca", Map.of());
         foreign.getMetadata().setOwnerReferences(List.of());
         foreign.getMetadata().setLabels(Map.of());

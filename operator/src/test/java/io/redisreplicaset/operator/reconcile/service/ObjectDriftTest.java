@@ -12,7 +12,7 @@ final class ObjectDriftTest {
     private static final ObjectMapper YAML = new YAMLMapper();
 
     @Test
-    void holds_what_the_api_server_filled_in_beside_it() throws JsonProcessingException {
+    void server_defaults_are_not_drift() throws JsonProcessingException {
         assertThat(holds(
                         "{spec: {ports: [{name: redis, port: 6379}]}}",
                         "{spec: {clusterIP: 10.0.0.1, ports: [{name: redis, port: 6379, nodePort: 31000}]}}"))
@@ -20,30 +20,30 @@ final class ObjectDriftTest {
     }
 
     @Test
-    void does_not_hold_what_somebody_changed() throws JsonProcessingException {
+    void a_changed_field_is_drift() throws JsonProcessingException {
         assertThat(holds("{spec: {selector: {set: cache}}}", "{spec: {selector: {set: other}}}"))
                 .isFalse();
     }
 
     @Test
-    void does_not_hold_what_somebody_took_away() throws JsonProcessingException {
+    void a_removed_field_is_drift() throws JsonProcessingException {
         assertThat(holds("{spec: {selector: {set: cache}}}", "{spec: {}}")).isFalse();
     }
 
     @Test
-    void does_not_hold_a_list_to_which_somebody_added() throws JsonProcessingException {
+    void an_added_list_element_is_drift() throws JsonProcessingException {
         assertThat(holds("{ports: [{port: 1}]}", "{ports: [{port: 1}, {port: 2}]}"))
                 .isFalse();
     }
 
     @Test
-    void an_empty_wish_asks_for_nothing() throws JsonProcessingException {
+    void an_empty_desired_object_requires_nothing() throws JsonProcessingException {
         assertThat(holds("{metadata: {annotations: {}}, status: {}}", "{metadata: {}}"))
                 .isTrue();
     }
 
     @Test
-    void another_wish_has_another_hash() {
+    void another_desired_state_has_another_hash() {
         assertThat(ObjectDrift.hash("{\"a\":1}"))
                 .hasSize(16)
                 .isEqualTo(ObjectDrift.hash("{\"a\":1}"))

@@ -9,18 +9,18 @@ import org.junit.jupiter.api.Test;
 
 final class PvcReconcilerTest {
     @Test
-    void a_claim_as_it_should_be_is_left_alone() {
-        assertThat(PvcReconciler.difference(claim("size: 1Gi"), claim("size: 1024Mi")))
+    void an_up_to_date_pvc_is_left_alone() {
+        assertThat(PvcReconciler.difference(pvcWith("size: 1Gi"), pvcWith("size: 1024Mi")))
                 .isEmpty();
     }
 
     @Test
-    void a_claim_that_is_to_go_with_the_set_gets_its_owner() {
-        assertThat(PvcReconciler.difference(claim("size: 1Gi, reclaimPolicy: Delete"), claim("size: 1Gi")))
+    void a_pvc_with_reclaim_policy_delete_gets_an_owner_reference() {
+        assertThat(PvcReconciler.difference(pvcWith("size: 1Gi, reclaimPolicy: Delete"), pvcWith("size: 1Gi")))
                 .containsOnlyKeys("metadata");
     }
 
-    private static PersistentVolumeClaim claim(String persistence) {
+    private static PersistentVolumeClaim pvcWith(String persistence) {
         return NodeVolumes.pvc(SpecYaml.set("cache", "persistence: {enabled: true, " + persistence + "}"), 0)
                 .orElseThrow();
     }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class ObservationTest {
     @Test
     void unknown_is_not_absent() {
-        SetSketch set = SetSketch.running(3).with(1, NodeSketch::silent);
+        SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent);
 
         assertThat(set.view().observed().node("cache-1")).isPresent();
         assertThat(set.view().fresh("cache-1")).isEmpty();
@@ -20,25 +20,25 @@ final class ObservationTest {
 
     @Test
     void a_status_is_acted_on_until_it_is_older_than_the_detection_timeout() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
 
-        assertThat(set.later(SetSketch.TIMEOUT).view().fresh("cache-1")).isPresent();
+        assertThat(set.later(SetFixture.TIMEOUT).view().fresh("cache-1")).isPresent();
         assertThat(set.later(Duration.ofMillis(1)).view().fresh("cache-1")).isEmpty();
     }
 
     @Test
     void an_old_status_still_tells_which_disk_it_was() {
-        SetSketch set = SetSketch.running(3).later(Duration.ofMinutes(5));
+        SetFixture set = SetFixture.running(3).later(Duration.ofMinutes(5));
 
         assertThat(set.view().observed().statusOf(set.voter(1))).isPresent();
     }
 
     @Test
     void a_disk_is_gone_when_another_one_answers_under_its_name() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         assertThat(set.view().isGone(set.voter(1))).isFalse();
 
-        set.with(1, NodeSketch::onNewDisk);
+        set.with(1, NodeFixture::onNewDisk);
 
         assertThat(set.view().isGone(set.voter(1))).isTrue();
         assertThat(set.view().fresh(set.voter(1))).isEmpty();
@@ -46,8 +46,8 @@ final class ObservationTest {
 
     @Test
     void a_disk_is_not_gone_while_nobody_answers_or_no_node_exists() {
-        SetSketch silent = SetSketch.running(3).with(1, NodeSketch::silent);
-        SetSketch absent = SetSketch.running(3).without(1);
+        SetFixture silent = SetFixture.running(3).with(1, NodeFixture::silent);
+        SetFixture absent = SetFixture.running(3).without(1);
 
         assertThat(silent.view().isGone(silent.voter(1))).isFalse();
         assertThat(absent.view().isGone(absent.voter(1))).isFalse();
@@ -55,18 +55,18 @@ final class ObservationTest {
 
     @Test
     void the_serving_master_is_the_recorded_one_that_says_so_itself() {
-        assertThat(SetSketch.running(3).view().servingMaster()).isPresent();
-        assertThat(SetSketch.running(3).with(0, node -> node.promised(2)).view().servingMaster())
+        assertThat(SetFixture.running(3).view().servingMaster()).isPresent();
+        assertThat(SetFixture.running(3).with(0, node -> node.promised(2)).view().servingMaster())
                 .isEmpty();
-        assertThat(SetSketch.running(3).with(0, node -> node.epoch = 2).view().servingMaster())
+        assertThat(SetFixture.running(3).with(0, node -> node.epoch = 2).view().servingMaster())
                 .isEmpty();
-        assertThat(SetSketch.running(3).with(0, NodeSketch::silent).view().servingMaster())
+        assertThat(SetFixture.running(3).with(0, NodeFixture::silent).view().servingMaster())
                 .isEmpty();
     }
 
     @Test
     void a_replica_is_synced_in_the_present_epoch_only() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         assertThat(set.view().isSynced(set.node(1).status())).isTrue();
 
         set.node(1).holds(0, 0);
@@ -76,18 +76,18 @@ final class ObservationTest {
 
     @Test
     void holders_are_the_master_and_its_synced_replicas() {
-        SetSketch set = SetSketch.running(3).with(2, node -> node.synced = false);
+        SetFixture set = SetFixture.running(3).with(2, node -> node.synced = false);
 
         assertThat(set.view().holders(set.groupOf(0, 1, 2))).isEqualTo(2);
     }
 
     @Test
     void a_refusal_is_remembered_for_as_long_as_it_takes_to_try_again() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(
                         1,
                         node -> node.refusal =
-                                Optional.of(new RejectedCommand("FOLLOW", 1, "STALEEPOCH", SetSketch.NOW)));
+                                Optional.of(new RejectedCommand("FOLLOW", 1, "STALEEPOCH", SetFixture.NOW)));
 
         assertThat(set.view().wasRefusedLately(set.node(1).observed(), "FOLLOW"))
                 .isTrue();

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,21 +9,21 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReachabilityTest {
-    private static boolean isUnreachable(SetSketch set, int ordinal) {
+    private static boolean isUnreachable(SetFixture set, int ordinal) {
         ClusterView view = set.view();
         return new Reachability(view).isUnreachable(view.observed().nodes().get(ordinal));
     }
 
-    private static boolean isOutOfService(SetSketch set, int ordinal) {
+    private static boolean isOutOfService(SetFixture set, int ordinal) {
         ClusterView view = set.view();
         return new Reachability(view).isOutOfService(view.observed().nodes().get(ordinal));
     }
 
     @Test
     void a_node_is_unreachable_once_no_peer_has_heard_it_for_the_detection_timeout() {
-        SetSketch set = SetSketch.running(3).with(2, NodeSketch::silent);
-        set.node(0).hears(2, true, 2_500);
-        set.node(1).hears(2, true, 1_900);
+        SetFixture set = SetFixture.running(3).with(2, NodeFixture::silent);
+        set.node(0).reportsPeer(2, true, 2_500);
+        set.node(1).reportsPeer(2, true, 1_900);
 
         assertThat(isUnreachable(set, 2)).isFalse();
         assertThat(isUnreachable(set.later(Duration.ofMillis(100)), 2)).isTrue();
@@ -32,14 +32,14 @@ final class ReachabilityTest {
 
     @Test
     void a_node_that_only_the_coordinator_cannot_reach_stays_in_service() {
-        assertThat(isUnreachable(SetSketch.running(3).with(2, NodeSketch::silent), 2))
+        assertThat(isUnreachable(SetFixture.running(3).with(2, NodeFixture::silent), 2))
                 .isFalse();
     }
 
     @Test
     void a_coordinator_in_the_minority_takes_no_node_out_of_service_until_its_pod_is_not_ready() {
-        SetSketch set = SetSketch.running(3).with(0, NodeSketch::silent).with(1, NodeSketch::silent);
-        set.node(2).hears(0, false, 9_000).hears(1, false, 9_000);
+        SetFixture set = SetFixture.running(3).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
+        set.node(2).reportsPeer(0, false, 9_000).reportsPeer(1, false, 9_000);
 
         assertThat(isUnreachable(set, 0)).isTrue();
         assertThat(isOutOfService(set, 0)).isFalse();

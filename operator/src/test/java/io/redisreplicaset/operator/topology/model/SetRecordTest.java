@@ -1,5 +1,5 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class SetRecordTest {
-    private final SetSketch set = SetSketch.running(3);
+    private final SetFixture set = SetFixture.running(3);
     private final VoterGroup config = set.groupOf(0, 1, 2);
 
     @Test
@@ -85,7 +85,7 @@ final class SetRecordTest {
         assertThat(promoting.target()).contains(set.voter(2));
         assertThat(promoting.votersToBe()).contains(config);
         assertThat(promoting.epoch()).isEqualTo(4);
-        assertThat(promoting.coordinator()).isEqualTo(SetSketch.COORDINATOR);
+        assertThat(promoting.coordinator()).isEqualTo(SetFixture.COORDINATOR);
         assertThat(promoting.startedAt()).isEqualTo(attempt.startedAt());
     }
 }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,29 +14,29 @@ import org.junit.jupiter.api.Test;
 
 /// A new set with a custom configuration starts one canary node first, to detect an invalid configuration.
 final class CanaryStartTest {
-    private final SetSketch set = configured();
+    private final SetFixture set = configured();
 
-    private static SetSketch configured() {
-        SetSketch set = SetSketch.justMade(3).without(0).without(1).without(2);
+    private static SetFixture configured() {
+        SetFixture set = SetFixture.newlyCreated(3).without(0).without(1).without(2);
         set.hasOwnConfig = true;
         return set;
     }
 
-    private static SetSketch withOne() {
-        SetSketch set = SetSketch.justMade(3).without(1).without(2);
+    private static SetFixture withOne() {
+        SetFixture set = SetFixture.newlyCreated(3).without(1).without(2);
         set.hasOwnConfig = true;
-        set.node(0).seenSince = SetSketch.NOW;
+        set.node(0).seenSince = SetFixture.NOW;
         return set;
     }
 
-    private static List<String> created(SetSketch set) {
+    private static List<String> created(SetFixture set) {
         return TopologyPlanner.alwaysSafeActions(set.view()).stream()
                 .flatMap(action ->
                         action instanceof Action.CreateNode(String node, String _) ? Stream.of(node) : Stream.empty())
                 .toList();
     }
 
-    private static List<String> deleted(SetSketch set) {
+    private static List<String> deleted(SetFixture set) {
         return TopologyPlanner.alwaysSafeActions(set.view()).stream()
                 .flatMap(action ->
                         action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
@@ -51,9 +51,9 @@ final class CanaryStartTest {
     }
 
     @Test
-    void one_tries_what_the_user_wrote() {
+    void one_canary_node_tries_a_custom_configuration() {
         assertThat(created(set)).containsExactly("cache-0");
-        assertThat(created(withOne().with(0, NodeSketch::silent))).isEmpty();
+        assertThat(created(withOne().with(0, NodeFixture::silent))).isEmpty();
     }
 
     @Test
@@ -62,8 +62,8 @@ final class CanaryStartTest {
     }
 
     @Test
-    void a_refusal_stays_the_trouble_of_one() {
-        SetSketch refused = withOne().with(0, node -> node.refusesToRun("no such value"));
+    void a_rejected_configuration_affects_only_the_canary() {
+        SetFixture refused = withOne().with(0, node -> node.crashLooping("no such value"));
 
         assertThat(created(refused.later(Duration.ofHours(1)))).isEmpty();
         assertThat(deleted(refused)).isEmpty();
@@ -71,25 +71,25 @@ final class CanaryStartTest {
 
     @Test
     void another_configuration_gets_another_try() {
-        SetSketch mended = withOne().with(0, node -> node.refusesToRun("no such value"));
-        mended.revision = "r2";
+        SetFixture fixed = withOne().with(0, node -> node.crashLooping("no such value"));
+        fixed.revision = "r2";
 
-        assertThat(deleted(mended)).containsExactly("cache-0");
-        assertThat(created(mended)).isEmpty();
-        assertThat(created(mended.without(0))).containsExactly("cache-0");
+        assertThat(deleted(fixed)).containsExactly("cache-0");
+        assertThat(created(fixed)).isEmpty();
+        assertThat(created(fixed.without(0))).containsExactly("cache-0");
     }
 
     @Test
     void one_that_is_late_for_another_reason_does_not_hold_up_the_rest_for_long() {
-        SetSketch late = withOne().with(0, NodeSketch::silent);
+        SetFixture late = withOne().with(0, NodeFixture::silent);
 
         assertThat(created(late.later(Deadlines.BOOTSTRAP_TIMEOUT))).containsExactly("cache-1", "cache-2");
     }
 
     @Test
     void a_node_of_a_set_with_data_is_made_again_whatever_the_others_do() {
-        SetSketch running =
-                SetSketch.running(3).without(2).with(0, NodeSketch::silent).with(1, NodeSketch::silent);
+        SetFixture running =
+                SetFixture.running(3).without(2).with(0, NodeFixture::silent).with(1, NodeFixture::silent);
         running.hasOwnConfig = true;
 
         assertThat(created(running)).containsExactly("cache-2");
@@ -98,7 +98,7 @@ final class CanaryStartTest {
     /// For example, the node's pod mounts a Secret that does not exist.
     @Test
     void a_node_without_an_address_is_replaced_when_the_specification_is_corrected() {
-        SetSketch set = SetSketch.justMade(3).with(1, node -> node.silent().address = Optional.empty());
+        SetFixture set = SetFixture.newlyCreated(3).with(1, node -> node.silent().address = Optional.empty());
         assertThat(deleted(set)).isEmpty();
 
         set.revision = "r2";
@@ -108,10 +108,10 @@ final class CanaryStartTest {
 
     /// For example, the pod requested more memory than is available, or an image that does not exist.
     @Test
-    void a_node_that_never_ran_is_made_anew_from_a_specification_that_was_mended() {
-        SetSketch set = SetSketch.justMade(3);
+    void a_node_that_never_ran_is_recreated_when_the_spec_is_fixed() {
+        SetFixture set = SetFixture.newlyCreated(3);
         for (int i = 0; i < 3; i++) {
-            set.node(i).findsNoHost();
+            set.node(i).unschedulable();
         }
         assertThat(deleted(set)).isEmpty();
 

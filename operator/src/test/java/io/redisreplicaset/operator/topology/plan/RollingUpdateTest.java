@@ -3,8 +3,8 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 
 final class RollingUpdateTest {
     /// A set whose nodes all run revision r1, with an update to r2 desired and recorded.
-    private static SetSketch updating(int nodes) {
-        SetSketch set = SetSketch.running(nodes);
+    private static SetFixture updating(int nodes) {
+        SetFixture set = SetFixture.running(nodes);
         set.revision = "r2";
         return set.record(record -> record.withUpdatingTo(Optional.of("r2")));
     }
 
-    private static Plan plan(SetSketch set) {
+    private static Plan plan(SetFixture set) {
         ClusterView view = set.view();
         ObservedNode master = view.observed()
                 .node(view.record().master().orElseThrow().node().name())
@@ -34,7 +34,7 @@ final class RollingUpdateTest {
         return RollingUpdate.plan(view, master);
     }
 
-    private static List<String> deleted(SetSketch set) {
+    private static List<String> deleted(SetFixture set) {
         return plan(set).actions().stream()
                 .flatMap(action ->
                         action instanceof Action.DeleteNode(String node, String _) ? Stream.of(node) : Stream.empty())
@@ -54,12 +54,12 @@ final class RollingUpdateTest {
 
     @Test
     void a_set_at_its_revision_is_left_alone() {
-        assertThat(plan(SetSketch.running(3)).actions()).isEmpty();
+        assertThat(plan(SetFixture.running(3)).actions()).isEmpty();
     }
 
     @Test
     void the_beginning_is_written_down_before_a_node_is_touched() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.revision = "r2";
 
         Plan plan = plan(set);
@@ -79,7 +79,7 @@ final class RollingUpdateTest {
     @Test
     void the_next_one_waits_until_all_others_serve() {
         assertThat(deleted(updating(3).with(1, node -> node.synced = false))).isEmpty();
-        assertThat(deleted(updating(3).with(1, NodeSketch::silent))).isEmpty();
+        assertThat(deleted(updating(3).with(1, NodeFixture::silent))).isEmpty();
         assertThat(deleted(updating(3).with(1, node -> node.deleting = true))).isEmpty();
         assertThat(deleted(updating(3).without(1))).isEmpty();
     }
@@ -87,7 +87,7 @@ final class RollingUpdateTest {
     @Test
     void a_new_node_that_can_not_apply_its_masters_writes_halts_the_update_at_once_and_says_why() {
         // The node has since completed a full sync, and is synced and intact again.
-        SetSketch set = updating(3).with(2, node -> {
+        SetFixture set = updating(3).with(2, node -> {
             node.revision = "r2";
             node.upstreamError = "could not apply 'hset' of its master: unknown command 'HSET'";
         });
@@ -101,18 +101,18 @@ final class RollingUpdateTest {
 
     @Test
     void no_master_hands_over_to_a_node_that_could_not_apply_its_writes() {
-        SetSketch set = updating(3)
+        SetFixture set = updating(3)
                 .with(1, node -> node.revision = "r2")
                 .with(2, node -> node.revision = "r2")
                 .with(2, node -> node.upstreamError = "could not apply 'hset' of its master");
 
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
         assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
     }
 
     @Test
-    void the_revision_that_mends_it_reaches_the_nodes_that_failed_first() {
-        SetSketch set = updating(4);
+    void a_fixed_revision_reaches_the_failed_nodes_first() {
+        SetFixture set = updating(4);
         for (int failed : new int[] {1, 2}) {
             set.with(failed, node -> {
                 node.upstreamError = "could not apply 'hset' of its master";
@@ -126,15 +126,15 @@ final class RollingUpdateTest {
 
     @Test
     void the_next_one_waits_until_the_others_have_been_stable_for_a_while() {
-        SetSketch set = updating(3).with(1, node -> node.readySince = Optional.of(SetSketch.NOW));
+        SetFixture set = updating(3).with(1, node -> node.readySince = Optional.of(SetFixture.NOW));
 
         assertThat(deleted(set)).isEmpty();
         assertThat(deleted(set.later(Deadlines.STABLE))).containsExactly("cache-2");
     }
 
     @Test
-    void a_node_that_clients_may_still_be_led_to_stays() {
-        SetSketch set = updating(3).clientsLedTo("cache-0", Deadlines.ENDPOINT_PROPAGATION.minusMillis(1));
+    void a_node_that_clients_may_still_be_routed_to_stays() {
+        SetFixture set = updating(3).clientsRoutedTo("cache-0", Deadlines.ENDPOINT_PROPAGATION.minusMillis(1));
 
         assertThat(deleted(set)).isEmpty();
         assertThat(deleted(set.later(Duration.ofMillis(1)))).containsExactly("cache-2");
@@ -142,7 +142,7 @@ final class RollingUpdateTest {
 
     @Test
     void the_next_one_waits_until_the_others_have_their_votes() {
-        SetSketch set = updating(3);
+        SetFixture set = updating(3);
         set.record(record -> record.withVoters(set.groupOf(0, 2), Optional.empty()));
 
         assertThat(deleted(set)).isEmpty();
@@ -150,7 +150,7 @@ final class RollingUpdateTest {
 
     @Test
     void the_next_one_waits_until_a_change_of_voters_is_committed() {
-        SetSketch set = updating(3);
+        SetFixture set = updating(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
 
         assertThat(deleted(set)).isEmpty();
@@ -163,10 +163,10 @@ final class RollingUpdateTest {
 
     @Test
     void a_replica_that_comes_back_from_a_failure_is_waited_for() {
-        SetSketch set = updating(3).with(2, node -> {
+        SetFixture set = updating(3).with(2, node -> {
             node.synced = false;
             node.intact = false;
-            node.seenSince = SetSketch.NOW.minusSeconds(5);
+            node.seenSince = SetFixture.NOW.minusSeconds(5);
         });
         assertThat(deleted(set)).isEmpty();
 
@@ -176,33 +176,33 @@ final class RollingUpdateTest {
 
     @Test
     void a_voter_that_will_lose_its_disk_loses_its_vote_first() {
-        SetSketch set = updating(3);
+        SetFixture set = updating(3);
         set.persistent = false;
 
         Plan plan = plan(set);
 
         assertThat(plan.actions()).isEmpty();
-        EpochChangeRequest.ChangeVoters wish =
-                (EpochChangeRequest.ChangeVoters) plan.wish().orElseThrow();
-        assertThat(wish.group().nodeIds()).containsExactlyInAnyOrder("disk-0", "disk-1");
+        EpochChangeRequest.ChangeVoters request =
+                (EpochChangeRequest.ChangeVoters) plan.request().orElseThrow();
+        assertThat(request.group().nodeIds()).containsExactlyInAnyOrder("disk-0", "disk-1");
     }
 
     @Test
     void in_mode_async_a_disk_may_go_with_its_vote() {
-        SetSketch set = updating(3).async();
+        SetFixture set = updating(3).async();
         set.persistent = false;
 
         assertThat(deleted(set)).containsExactly("cache-2");
     }
 
     @Test
-    void the_master_is_relieved_when_all_others_are_done() {
-        SetSketch set = updating(3).with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
+    void the_master_is_switched_over_after_all_replicas_are_updated() {
+        SetFixture set = updating(3).with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
 
         Plan plan = plan(set);
 
         assertThat(deleted(set)).isEmpty();
-        assertThat(plan.wish())
+        assertThat(plan.request())
                 .contains(new EpochChangeRequest.Switchover(Optional.empty(), "rolling update of the master's node"));
     }
 
@@ -213,7 +213,7 @@ final class RollingUpdateTest {
 
     @Test
     void the_only_node_is_not_replaced_where_its_data_would_be_lost() {
-        SetSketch set = updating(1);
+        SetFixture set = updating(1);
         set.persistent = false;
 
         assertThat(deleted(set)).isEmpty();
@@ -222,7 +222,7 @@ final class RollingUpdateTest {
 
     @Test
     void the_end_is_written_down_when_all_serve() {
-        SetSketch set = updating(2).with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
+        SetFixture set = updating(2).with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
 
         Plan plan = plan(set);
 
@@ -233,20 +233,20 @@ final class RollingUpdateTest {
 
     @Test
     void the_end_waits_for_the_last_one_to_serve() {
-        SetSketch set = updating(2)
+        SetFixture set = updating(2)
                 .with(0, node -> node.revision = "r2")
                 .with(1, node -> node.revision = "r2")
                 .with(1, node -> node.synced = false);
-        set.node(1).seenSince = SetSketch.NOW;
+        set.node(1).seenSince = SetFixture.NOW;
 
         assertThat(plan(set).actions()).isEmpty();
     }
 
     @Test
     void a_replica_that_refuses_the_new_configuration_halts_the_update_at_once_and_in_its_own_words() {
-        SetSketch set = SetSketch.running(3).record(record -> record.withUpdatingTo(Optional.of("r2")));
+        SetFixture set = SetFixture.running(3).record(record -> record.withUpdatingTo(Optional.of("r2")));
         set.revision = "r2";
-        set.node(2).refusesToRun("tls-port: wanted 0").revision = "r2";
+        set.node(2).crashLooping("tls-port: wanted 0").revision = "r2";
 
         assertThat(deleted(set)).isEmpty();
         assertThat(plan(set).actions())
@@ -257,9 +257,9 @@ final class RollingUpdateTest {
     }
 
     @Test
-    void a_replaced_node_that_does_not_come_to_serve_halts_the_update_and_is_told_of() {
-        SetSketch set = updating(3).with(2, node -> node.revision = "r2").with(2, node -> node.synced = false);
-        set.node(2).seenSince = SetSketch.NOW;
+    void a_replaced_node_that_stays_unhealthy_halts_the_update_with_an_event() {
+        SetFixture set = updating(3).with(2, node -> node.revision = "r2").with(2, node -> node.synced = false);
+        set.node(2).seenSince = SetFixture.NOW;
         assertThat(events(plan(set))).isEmpty();
 
         set.later(Deadlines.UPDATE_STEP);
@@ -273,15 +273,15 @@ final class RollingUpdateTest {
 
     @Test
     void an_update_that_was_taken_back_before_a_node_was_touched_comes_to_its_end() {
-        SetSketch set = updating(3);
-        set.revision = SetSketch.REVISION;
+        SetFixture set = updating(3);
+        set.revision = SetFixture.REVISION;
 
         assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_COMPLETED);
     }
 
     @Test
     void a_newer_revision_in_the_middle_of_an_update_begins_it_anew() {
-        SetSketch set = updating(3).with(2, node -> node.revision = "r2");
+        SetFixture set = updating(3).with(2, node -> node.revision = "r2");
         set.revision = "r3";
 
         assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_STARTED);
@@ -289,9 +289,9 @@ final class RollingUpdateTest {
 
     /// A larger memory request fitted on one Kubernetes node but not on the next, and was rolled back.
     @Test
-    void the_way_back_begins_with_the_node_that_does_not_run() {
-        SetSketch set = updating(3).with(2, node -> node.revision = "r2");
-        set.node(1).findsNoHost().revision = "r2";
+    void a_rollback_begins_with_the_node_that_does_not_run() {
+        SetFixture set = updating(3).with(2, node -> node.revision = "r2");
+        set.node(1).unschedulable().revision = "r2";
         set.revision = "r3";
         set.record(record -> record.withUpdatingTo(Optional.of("r3")));
 
@@ -300,20 +300,20 @@ final class RollingUpdateTest {
 
     @Test
     void an_update_waits_without_a_word_while_its_pod_is_tried() {
-        SetSketch set = updating(3);
-        set.pace = MaintenanceIntent.DEFAULT
+        SetFixture set = updating(3);
+        set.rolloutGates = MaintenanceIntent.DEFAULT
                 .withUpdateHeld(new RolloutGates.Hold.Undecided())
-                .pace();
+                .rolloutGates();
 
         assertThat(plan(set).actions()).isEmpty();
     }
 
     @Test
     void an_update_that_is_held_touches_no_node_and_no_vote() {
-        SetSketch set = updating(3);
-        set.pace = MaintenanceIntent.DEFAULT
+        SetFixture set = updating(3);
+        set.rolloutGates = MaintenanceIntent.DEFAULT
                 .withUpdateHeld(new RolloutGates.Hold.Refused("the pod is refused"))
-                .pace();
+                .rolloutGates();
 
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(Reason.ROLLING_UPDATE_HALTED, "the pod is refused"));
@@ -322,22 +322,22 @@ final class RollingUpdateTest {
 
     @Test
     void a_supervised_update_replaces_the_replicas_and_then_waits() {
-        SetSketch set = updating(3);
-        set.pace = new RolloutGates(false, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
+        SetFixture set = updating(3);
+        set.rolloutGates = new RolloutGates(false, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
         assertThat(deleted(set)).containsExactly("cache-2");
 
         set.with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
         assertThat(events(plan(set))).containsExactly(Reason.MASTER_UPDATE_WAITING);
 
-        set.pace = RolloutGates.DEFAULT;
-        assertThat(plan(set).wish()).containsInstanceOf(EpochChangeRequest.Switchover.class);
+        set.rolloutGates = RolloutGates.DEFAULT;
+        assertThat(plan(set).request()).containsInstanceOf(EpochChangeRequest.Switchover.class);
     }
 
     @Test
     void the_others_must_have_been_ready_for_as_long_as_the_user_says() {
-        SetSketch set = updating(3);
-        set.pace = new RolloutGates(true, Duration.ofSeconds(61), Long.MAX_VALUE, Optional.empty());
+        SetFixture set = updating(3);
+        set.rolloutGates = new RolloutGates(true, Duration.ofSeconds(61), Long.MAX_VALUE, Optional.empty());
 
         assertThat(deleted(set)).isEmpty();
         assertThat(deleted(set.later(Duration.ofSeconds(1)))).containsExactly("cache-2");
@@ -345,11 +345,11 @@ final class RollingUpdateTest {
 
     @Test
     void a_replica_that_lags_holds_the_update_and_is_asked_again_if_its_answer_is_the_older_one() {
-        SetSketch set = updating(3).with(1, node -> node.offset = 89);
-        set.pace = new RolloutGates(true, Deadlines.STABLE, 10, Optional.empty());
+        SetFixture set = updating(3).with(1, node -> node.offset = 89);
+        set.rolloutGates = new RolloutGates(true, Deadlines.STABLE, 10, Optional.empty());
         assertThat(plan(set).actions()).isEmpty();
 
-        set.node(1).askedAt = SetSketch.NOW.minusMillis(1);
+        set.node(1).askedAt = SetFixture.NOW.minusMillis(1);
         assertThat(plan(set).actions()).containsExactly(new Action.PollStatus("cache-1"));
 
         set.node(1).offset = 90;
@@ -358,12 +358,12 @@ final class RollingUpdateTest {
 
     @Test
     void a_fenced_node_is_not_replaced() {
-        SetSketch set = updating(3);
+        SetFixture set = updating(3);
         set.fenced = Set.of("cache-2");
         assertThat(deleted(set)).containsExactly("cache-1");
 
         set.with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
         assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
     }
 }

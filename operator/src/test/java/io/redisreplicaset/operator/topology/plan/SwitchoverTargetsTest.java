@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,15 +10,15 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class SwitchoverTargetsTest {
-    private static void isNoTargetWhen(Consumer<NodeSketch> change) {
-        SetSketch set = SetSketch.running(3).with(1, change);
+    private static void isNoTargetWhen(Consumer<NodeFixture> change) {
+        SetFixture set = SetFixture.running(3).with(1, change);
 
         assertThat(SwitchoverTargets.all(set.view())).containsExactly(set.voter(2));
     }
 
     @Test
     void every_synced_voter_but_the_master_can_take_over() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
 
         assertThat(SwitchoverTargets.all(set.view())).containsExactly(set.voter(1), set.voter(2));
     }
@@ -47,7 +47,7 @@ final class SwitchoverTargetsTest {
 
     @Test
     void not_a_node_that_does_not_answer() {
-        isNoTargetWhen(NodeSketch::silent);
+        isNoTargetWhen(NodeFixture::silent);
     }
 
     @Test
@@ -57,7 +57,7 @@ final class SwitchoverTargetsTest {
 
     @Test
     void not_a_learner_and_not_a_node_that_is_scaled_away() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 2;
 
         assertThat(SwitchoverTargets.all(set.view())).containsExactly(set.voter(1));
@@ -65,14 +65,14 @@ final class SwitchoverTargetsTest {
 
     @Test
     void of_two_that_are_as_good_the_one_that_has_run_for_a_while() {
-        SetSketch set =
-                SetSketch.running(3).with(1, node -> node.readySince = Optional.of(SetSketch.NOW.minusSeconds(1)));
+        SetFixture set =
+                SetFixture.running(3).with(1, node -> node.readySince = Optional.of(SetFixture.NOW.minusSeconds(1)));
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
     }
 
     @Test
     void the_best_is_of_the_current_revision_then_of_the_lower_priority_then_of_the_lower_ordinal() {
-        SetSketch set = SetSketch.running(4);
+        SetFixture set = SetFixture.running(4);
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(1));
 
         set.node(2).priority = 10;

@@ -4,8 +4,8 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,12 +19,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class TopologyPlannerTest {
-    private static Plan plan(SetSketch set) {
+    private static Plan plan(SetFixture set) {
         ClusterView view = set.view();
         return TopologyPlanner.plan(view, master(view));
     }
 
-    private static Plan carefulPlan(SetSketch set) {
+    private static Plan carefulPlan(SetFixture set) {
         ClusterView view = set.view();
         return TopologyPlanner.carefulPlan(view, master(view));
     }
@@ -47,17 +47,17 @@ final class TopologyPlannerTest {
 
     @Test
     void a_set_that_is_as_it_should_be_gives_an_empty_plan() {
-        Plan plan = plan(SetSketch.running(3));
+        Plan plan = plan(SetFixture.running(3));
 
         assertThat(plan.actions()).isEmpty();
-        assertThat(plan.wish()).isEmpty();
+        assertThat(plan.request()).isEmpty();
     }
 
     // ------------------------------------------------------------------ nodes
 
     @Test
     void wanted_nodes_that_do_not_exist_are_made() {
-        SetSketch set = SetSketch.running(3).without(2);
+        SetFixture set = SetFixture.running(3).without(2);
         set.replicas = 4;
 
         assertThat(actions(plan(set), Action.CreateNode.class))
@@ -66,7 +66,7 @@ final class TopologyPlannerTest {
 
     @Test
     void a_node_that_is_scaled_away_is_deleted_when_it_has_no_vote_any_more() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 3;
 
         assertThat(actions(plan(set), Action.DeleteNode.class))
@@ -75,16 +75,16 @@ final class TopologyPlannerTest {
 
     @Test
     void a_node_with_a_vote_is_not_deleted() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.replicas = 2;
 
         assertThat(actions(plan(set), Action.DeleteNode.class)).isEmpty();
-        assertThat(plan(set).wish()).isPresent();
+        assertThat(plan(set).request()).isPresent();
     }
 
     @Test
     void a_node_with_a_vote_in_an_unfinished_group_is_not_deleted() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1, 2, 3))));
         set.replicas = 3;
 
@@ -92,8 +92,8 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void the_master_is_relieved_before_it_is_scaled_away() {
-        SetSketch set = SetSketch.running(3);
+    void the_master_is_switched_over_before_a_scale_down_removes_it() {
+        SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.empty())
                 .withMaster(new MasterRecord(set.voter(2), 1), 1));
         set.node(0).asReplicaIn(1, 2);
@@ -103,27 +103,27 @@ final class TopologyPlannerTest {
         Plan plan = plan(set);
 
         assertThat(actions(plan, Action.DeleteNode.class)).isEmpty();
-        assertThat(plan.wish())
+        assertThat(plan.request())
                 .contains(new EpochChangeRequest.Switchover(Optional.empty(), "scale-down of the master's node"));
     }
 
     // ------------------------------------------------------------------ follow
 
     @Test
-    void a_node_that_follows_nobody_is_told_whom_to_follow() {
-        SetSketch set = SetSketch.running(3).with(1, node -> {
+    void a_node_without_an_upstream_is_assigned_one() {
+        SetFixture set = SetFixture.running(3).with(1, node -> {
             node.startedAgain();
             node.label = Optional.of(NodeRole.JOINING);
         });
 
         assertThat(actions(plan(set), Action.Follow.class))
-                .containsExactly(new Action.Follow("cache-1", 1, "cache-0", SetSketch.address(0)));
+                .containsExactly(new Action.Follow("cache-1", 1, "cache-0", SetFixture.address(0)));
         assertThat(events(plan(set))).containsExactly(Reason.REPLICA_REPOINTED);
     }
 
     @Test
-    void a_replica_at_home_is_not_told_again_even_while_its_link_is_down() {
-        SetSketch set = SetSketch.running(3).with(1, node -> {
+    void a_replica_with_the_right_upstream_is_not_repointed_while_its_link_is_down() {
+        SetFixture set = SetFixture.running(3).with(1, node -> {
             node.linkStatus = LinkStatus.DOWN;
             node.synced = false;
         });
@@ -132,8 +132,8 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_replica_of_the_right_address_in_an_earlier_epoch_is_told_the_later_one() {
-        SetSketch set = SetSketch.running(3)
+    void a_replica_with_the_right_upstream_in_an_earlier_epoch_is_sent_the_later_one() {
+        SetFixture set = SetFixture.running(3)
                 .record(record -> record.withMaster(
                         new MasterRecord(record.master().orElseThrow().node(), 2), 1));
         set.node(0).asMasterOf(2, set.groupOf(0, 1, 2));
@@ -143,8 +143,8 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_master_of_an_earlier_epoch_is_demoted_and_told_of() {
-        SetSketch set = SetSketch.running(3).with(2, node -> {
+    void a_master_of_an_earlier_epoch_is_demoted_with_an_event() {
+        SetFixture set = SetFixture.running(3).with(2, node -> {
             node.role = NodeRole.MASTER;
             node.epoch = 0;
             node.label = Optional.of(NodeRole.FENCED);
@@ -156,16 +156,16 @@ final class TopologyPlannerTest {
 
     @Test
     void a_node_that_promised_a_later_epoch_is_not_asked_to_break_that() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.promised(5));
+        SetFixture set = SetFixture.running(3).with(1, node -> node.promised(5));
 
         assertThat(actions(plan(set), Action.Follow.class)).isEmpty();
     }
 
     @Test
     void a_node_that_has_just_refused_is_left_alone_for_a_while() {
-        SetSketch set = SetSketch.running(3).with(1, node -> {
+        SetFixture set = SetFixture.running(3).with(1, node -> {
             node.startedAgain();
-            node.refusal = Optional.of(new RejectedCommand("FOLLOW", 1, "STALEEPOCH promised 5", SetSketch.NOW));
+            node.refusal = Optional.of(new RejectedCommand("FOLLOW", 1, "STALEEPOCH promised 5", SetFixture.NOW));
         });
         assertThat(actions(plan(set), Action.Follow.class)).isEmpty();
 
@@ -175,8 +175,8 @@ final class TopologyPlannerTest {
     }
 
     @Test
-    void a_node_that_does_not_answer_is_not_told_anything() {
-        SetSketch set = SetSketch.running(3).with(1, NodeSketch::silent);
+    void an_unresponsive_node_is_sent_no_commands() {
+        SetFixture set = SetFixture.running(3).with(1, NodeFixture::silent);
 
         assertThat(plan(set).actions()).isEmpty();
     }
@@ -184,55 +184,55 @@ final class TopologyPlannerTest {
     // ------------------------------------------------------------------ peers and labels
 
     @Test
-    void every_node_is_told_of_all_others() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.peers.clear());
+    void every_node_is_sent_its_peers() {
+        SetFixture set = SetFixture.running(3).with(1, node -> node.peers.clear());
 
         assertThat(actions(plan(set), Action.Peers.class))
                 .containsExactly(new Action.Peers(
                         "cache-1",
                         List.of(
-                                new Action.Peer("cache-0", SetSketch.address(0)),
-                                new Action.Peer("cache-2", SetSketch.address(2)))));
+                                new Action.Peer("cache-0", SetFixture.address(0)),
+                                new Action.Peer("cache-2", SetFixture.address(2)))));
     }
 
     @Test
-    void a_peer_whose_address_changed_is_told_anew() {
-        SetSketch set = SetSketch.running(2).with(1, node -> node.address = Optional.of(SetSketch.address(9)));
+    void a_changed_peer_address_is_sent_again() {
+        SetFixture set = SetFixture.running(2).with(1, node -> node.address = Optional.of(SetFixture.address(9)));
 
         assertThat(actions(plan(set), Action.Peers.class))
                 .containsExactly(
-                        new Action.Peers("cache-0", List.of(new Action.Peer("cache-1", SetSketch.address(9)))));
+                        new Action.Peers("cache-0", List.of(new Action.Peer("cache-1", SetFixture.address(9)))));
     }
 
     @Test
-    void clients_are_led_to_the_recorded_master() {
-        SetSketch set = SetSketch.running(3).with(0, node -> node.label = Optional.of(NodeRole.FENCED));
+    void clients_are_routed_to_the_recorded_master() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.label = Optional.of(NodeRole.FENCED));
 
         assertThat(actions(plan(set), Action.Label.class))
                 .containsExactly(new Action.Label("cache-0", NodeRole.MASTER));
     }
 
     @Test
-    void clients_are_never_led_to_a_node_that_only_believes_to_be_master() {
-        SetSketch set = SetSketch.running(3).with(2, node -> node.role = NodeRole.MASTER);
+    void clients_are_never_routed_to_a_stale_master() {
+        SetFixture set = SetFixture.running(3).with(2, node -> node.role = NodeRole.MASTER);
 
         assertThat(actions(plan(set), Action.Label.class))
                 .containsExactly(new Action.Label("cache-2", NodeRole.FENCED));
     }
 
     @Test
-    void clients_that_were_led_elsewhere_are_led_back_to_the_master() {
-        SetSketch set = SetSketch.running(3).clientsLedTo("cache-2", Duration.ofHours(1));
+    void misrouted_clients_are_routed_back_to_the_master() {
+        SetFixture set = SetFixture.running(3).clientsRoutedTo("cache-2", Duration.ofHours(1));
 
         assertThat(actions(plan(set), Action.RouteClients.class))
                 .containsExactly(new Action.RouteClients("cache-0", set.record.epoch()));
-        assertThat(actions(plan(set.clientsLedTo("cache-0", Duration.ZERO)), Action.RouteClients.class))
+        assertThat(actions(plan(set.clientsRoutedTo("cache-0", Duration.ZERO)), Action.RouteClients.class))
                 .isEmpty();
     }
 
     @Test
-    void clients_are_led_anew_to_a_master_with_another_address() {
-        SetSketch set = SetSketch.running(3).clientsLedTo("", Duration.ofHours(1));
+    void clients_are_rerouted_when_the_address_of_the_master_changes() {
+        SetFixture set = SetFixture.running(3).clientsRoutedTo("", Duration.ofHours(1));
 
         assertThat(actions(plan(set), Action.RouteClients.class)).hasSize(1);
     }
@@ -241,41 +241,41 @@ final class TopologyPlannerTest {
 
     @Test
     void a_node_that_promised_an_epoch_without_a_master_is_freed_by_a_later_one() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.promised(5));
+        SetFixture set = SetFixture.running(3).with(1, node -> node.promised(5));
 
-        EpochChangeRequest wish = plan(set).wish().orElseThrow();
+        EpochChangeRequest request = plan(set).request().orElseThrow();
 
-        assertThat(wish).isInstanceOf(EpochChangeRequest.ChangeVoters.class);
-        assertThat(((EpochChangeRequest.ChangeVoters) wish).group().isSameAs(set.groupOf(0, 1, 2)))
+        assertThat(request).isInstanceOf(EpochChangeRequest.ChangeVoters.class);
+        assertThat(((EpochChangeRequest.ChangeVoters) request).group().isSameAs(set.groupOf(0, 1, 2)))
                 .isTrue();
-        assertThat(wish.reason()).isEqualTo("cache-1 promised a later epoch than the master's");
+        assertThat(request.reason()).isEqualTo("cache-1 promised a later epoch than the master's");
     }
 
     @Test
-    void a_master_that_is_about_to_end_is_relieved() {
-        SetSketch shuttingDown = SetSketch.running(3).with(0, node -> node.shuttingDown = true);
-        SetSketch deleted = SetSketch.running(3).with(0, node -> node.deleting = true);
+    void a_terminating_master_is_switched_over() {
+        SetFixture shuttingDown = SetFixture.running(3).with(0, node -> node.shuttingDown = true);
+        SetFixture deleted = SetFixture.running(3).with(0, node -> node.deleting = true);
 
         EpochChangeRequest wanted = new EpochChangeRequest.Switchover(Optional.empty(), "cache-0 is shutting down");
-        assertThat(plan(shuttingDown).wish()).contains(wanted);
-        assertThat(plan(deleted).wish()).contains(wanted);
+        assertThat(plan(shuttingDown).request()).contains(wanted);
+        assertThat(plan(deleted).request()).contains(wanted);
     }
 
     @Test
-    void a_master_that_is_about_to_end_stays_where_nobody_can_take_over() {
-        SetSketch set =
-                SetSketch.running(2).with(0, node -> node.shuttingDown = true).with(1, NodeSketch::silent);
+    void a_terminating_master_stays_if_no_replica_can_take_over() {
+        SetFixture set =
+                SetFixture.running(2).with(0, node -> node.shuttingDown = true).with(1, NodeFixture::silent);
 
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
     }
 
     @Test
-    void a_master_whose_disk_fails_is_relieved_by_a_node_whose_disk_does_not() {
-        SetSketch set = SetSketch.running(3)
+    void a_master_with_a_failing_disk_switches_over_to_a_healthy_disk() {
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.diskError = "No space left on device")
                 .with(1, node -> node.diskError = "No space left on device");
 
-        assertThat(plan(set).wish())
+        assertThat(plan(set).request())
                 .contains(new EpochChangeRequest.Switchover(
                         Optional.empty(), "the disk of cache-0 fails: No space left on device"));
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
@@ -283,81 +283,81 @@ final class TopologyPlannerTest {
 
     @Test
     void mastership_does_not_go_from_one_bad_disk_to_the_next() {
-        SetSketch set = SetSketch.running(3)
+        SetFixture set = SetFixture.running(3)
                 .with(0, node -> node.diskError = "No space left on device")
                 .with(1, node -> node.diskError = "No space left on device")
                 .with(2, node -> node.diskError = "Read-only file system");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
 
         set.switchoverTo = Optional.of("cache-1");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
     }
 
     @Test
     void the_user_names_the_next_master() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.switchoverTo = Optional.of("cache-2");
 
-        assertThat(plan(set).wish())
+        assertThat(plan(set).request())
                 .contains(new EpochChangeRequest.Switchover(Optional.of("cache-2"), "asked for by switchover-to"));
     }
 
     @Test
-    void a_wish_for_the_master_that_is_or_for_a_node_that_cannot_be_is_not_granted() {
-        SetSketch set = SetSketch.running(3).with(2, node -> node.synced = false);
+    void a_switchover_to_the_current_master_or_an_ineligible_node_is_ignored() {
+        SetFixture set = SetFixture.running(3).with(2, node -> node.synced = false);
         set.switchoverTo = Optional.of("cache-0");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
 
         set.switchoverTo = Optional.of("cache-2");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
 
         set.switchoverTo = Optional.of("cache-7");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
     }
 
     @Test
     void the_user_does_not_get_a_master_that_is_about_to_be_replaced() {
-        SetSketch set = SetSketch.running(3).with(2, node -> node.revision = "r2");
+        SetFixture set = SetFixture.running(3).with(2, node -> node.revision = "r2");
         set.revision = "r2";
         set.switchoverTo = Optional.of("cache-1");
-        assertThat(plan(set).wish()).isEmpty();
+        assertThat(plan(set).request()).isEmpty();
 
         set.node(1).revision = "r2";
-        assertThat(plan(set).wish()).isPresent();
+        assertThat(plan(set).request()).isPresent();
     }
 
     @Test
     void voters_come_before_an_update() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.node(3).revision = "r2";
         set.revision = "r2";
 
-        assertThat(plan(set).wish().orElseThrow()).isInstanceOf(EpochChangeRequest.ChangeVoters.class);
+        assertThat(plan(set).request().orElseThrow()).isInstanceOf(EpochChangeRequest.ChangeVoters.class);
         assertThat(actions(plan(set), Action.DeleteNode.class)).isEmpty();
     }
 
     // ------------------------------------------------------------------ suspected or missing master
 
     @Test
-    void nobody_is_taken_from_a_suspected_master() {
-        SetSketch set = SetSketch.running(3).learner(3);
+    void no_node_is_removed_while_the_master_is_suspected() {
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 3;
 
         assertThat(actions(carefulPlan(set), Action.DeleteNode.class)).isEmpty();
-        assertThat(carefulPlan(set).wish()).isEmpty();
+        assertThat(carefulPlan(set).request()).isEmpty();
     }
 
     @Test
-    void a_suspected_master_may_be_relieved() {
-        SetSketch set = SetSketch.running(3).with(0, node -> node.shuttingDown = true);
+    void a_suspected_master_may_be_switched_over() {
+        SetFixture set = SetFixture.running(3).with(0, node -> node.shuttingDown = true);
 
-        assertThat(carefulPlan(set).wish()).isPresent();
+        assertThat(carefulPlan(set).request()).isPresent();
     }
 
     @Test
-    void while_nothing_is_settled_nodes_are_made_and_learn_of_each_other_and_no_more() {
-        SetSketch set = SetSketch.running(3).without(2).with(1, NodeSketch::startedAgain);
+    void the_always_safe_actions_only_create_nodes_and_send_peers() {
+        SetFixture set = SetFixture.running(3).without(2).with(1, NodeFixture::startedAgain);
         set.node(1).label = Optional.of(NodeRole.MASTER);
         set.node(0).peers.clear();
 

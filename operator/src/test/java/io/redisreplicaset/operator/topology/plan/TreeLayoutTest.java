@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.model.Hosts;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,16 +21,16 @@ final class TreeLayoutTest {
     ///
     /// @param zones a letter for each node; `?` where its zone is not known
     private static String shape(String zones, int fanOut, int... silent) {
-        SetSketch set = SetSketch.running(zones.length());
+        SetFixture set = SetFixture.running(zones.length());
         set.topology = TopologyType.TREE;
         set.maxFanOut = fanOut;
         Map<String, String> known = new HashMap<>();
         for (int i = 0; i < zones.length(); i++) {
-            known.put(SetSketch.name(i), zones.substring(i, i + 1));
+            known.put(SetFixture.name(i), zones.substring(i, i + 1));
         }
         known.values().removeIf("?"::equals);
-        set.hosts = new Hosts(known, Map.of());
-        IntStream.of(silent).forEach(ordinal -> set.with(ordinal, NodeSketch::silent));
+        set.hosts = new KubernetesNodes(known, Map.of());
+        IntStream.of(silent).forEach(ordinal -> set.with(ordinal, NodeFixture::silent));
         ClusterView view = set.view();
         return new Upstreams(view, view.observed().nodes().getFirst())
                 .byName().values().stream()
@@ -51,7 +51,7 @@ final class TreeLayoutTest {
     }
 
     @Test
-    void a_pod_that_waits_for_a_host_moves_nobody() {
+    void an_unscheduled_pod_moves_no_replica() {
         assertThat(shape("abcabca?", 2)).startsWith(shape("abcabca", 2));
     }
 

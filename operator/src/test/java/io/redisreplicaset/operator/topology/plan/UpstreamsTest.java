@@ -3,8 +3,8 @@ import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 
@@ -21,7 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class UpstreamsTest {
-    private static Map<String, String> upstreams(SetSketch set) {
+    private static Map<String, String> upstreams(SetFixture set) {
         ClusterView view = set.view();
         ObservedNode master = view.observed()
                 .node(view.record().master().orElseThrow().node().name())
@@ -32,16 +32,16 @@ final class UpstreamsTest {
     }
 
     /// 0 ─► 1 ─► 2 ─► 3
-    private static SetSketch chainOfFour() {
-        SetSketch set = SetSketch.running(4).chain();
-        set.node(2).upstream = Optional.of(SetSketch.address(1).toString());
-        set.node(3).upstream = Optional.of(SetSketch.address(2).toString());
+    private static SetFixture chainOfFour() {
+        SetFixture set = SetFixture.running(4).chain();
+        set.node(2).upstream = Optional.of(SetFixture.address(1).toString());
+        set.node(3).upstream = Optional.of(SetFixture.address(2).toString());
         return set;
     }
 
     @Test
     void in_a_star_all_follow_the_master() {
-        assertThat(upstreams(SetSketch.running(3))).isEqualTo(Map.of("cache-1", "cache-0", "cache-2", "cache-0"));
+        assertThat(upstreams(SetFixture.running(3))).isEqualTo(Map.of("cache-1", "cache-0", "cache-2", "cache-0"));
     }
 
     @Test
@@ -52,7 +52,7 @@ final class UpstreamsTest {
 
     @Test
     void a_chain_runs_from_the_master_wherever_that_is() {
-        SetSketch set = chainOfFour()
+        SetFixture set = chainOfFour()
                 .record(record -> record.withMaster(new MasterRecord(new Voter("disk-2", "cache-2"), 1), 1));
         set.node(0).asReplicaIn(1, 2);
         set.node(2).asMasterOf(1, set.groupOf(0, 1, 2, 3));
@@ -62,37 +62,37 @@ final class UpstreamsTest {
 
     @Test
     void a_node_that_does_not_answer_is_left_out_of_the_chain() {
-        SetSketch set = chainOfFour().with(1, NodeSketch::silent);
+        SetFixture set = chainOfFour().with(1, NodeFixture::silent);
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0").containsEntry("cache-3", "cache-2");
     }
 
     @Test
-    void a_node_that_is_leaving_carries_nobody() {
-        SetSketch set = chainOfFour().with(1, node -> node.deleting = true);
+    void a_terminating_node_is_no_upstream() {
+        SetFixture set = chainOfFour().with(1, node -> node.deleting = true);
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
     }
 
     @Test
-    void a_node_that_is_scaled_away_carries_nobody() {
-        SetSketch set = chainOfFour();
+    void a_node_that_is_scaled_away_is_no_upstream() {
+        SetFixture set = chainOfFour();
         set.replicas = 2;
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1").containsEntry("cache-3", "cache-1");
     }
 
     @Test
-    void who_follows_a_replica_that_is_catching_up_stays_with_it() {
-        SetSketch set = chainOfFour().with(1, node -> node.synced = false);
+    void a_replica_that_is_catching_up_keeps_its_own_replicas() {
+        SetFixture set = chainOfFour().with(1, node -> node.synced = false);
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
     @Test
-    void a_replica_that_is_without_a_link_for_the_detection_timeout_carries_nobody() {
-        SetSketch set = chainOfFour().with(1, node -> node.synced = false);
-        set.node(1).linkDownMillis = SetSketch.TIMEOUT.toMillis() - 300;
+    void a_replica_without_a_link_for_the_detection_timeout_is_no_upstream() {
+        SetFixture set = chainOfFour().with(1, node -> node.synced = false);
+        set.node(1).linkDownMillis = SetFixture.TIMEOUT.toMillis() - 300;
         ClusterView view = set.view();
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
         assertThat(new Upstreams(view, view.observed().nodes().getFirst()).nextCheck())
@@ -104,17 +104,17 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_replica_that_does_not_hear_its_upstream_carries_nobody_although_its_link_seems_up() {
-        SetSketch set = chainOfFour().with(1, node -> node.hears(0, true, SetSketch.TIMEOUT.toMillis()));
+    void a_replica_that_misses_heartbeats_is_no_upstream_although_its_link_seems_up() {
+        SetFixture set = chainOfFour().with(1, node -> node.reportsPeer(0, true, SetFixture.TIMEOUT.toMillis()));
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
-        set.node(2).upstream = Optional.of(SetSketch.address(0).toString());
+        set.node(2).upstream = Optional.of(SetFixture.address(0).toString());
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
     }
 
     @Test
-    void a_replica_that_can_not_apply_what_comes_carries_nobody() {
-        SetSketch set = chainOfFour()
+    void a_replica_that_cannot_apply_the_stream_is_no_upstream() {
+        SetFixture set = chainOfFour()
                 .with(1, node -> node.synced = false)
                 .with(1, node -> node.upstreamError = "could not apply 'hset' of its master");
 
@@ -122,15 +122,15 @@ final class UpstreamsTest {
     }
 
     @Test
-    void nobody_new_is_sent_to_a_replica_that_is_not_synced_and_stable() {
-        SetSketch set = chainOfFour();
-        set.node(2).upstream = Optional.of(SetSketch.address(0).toString());
+    void a_replica_becomes_an_upstream_only_when_synced_and_stable() {
+        SetFixture set = chainOfFour();
+        set.node(2).upstream = Optional.of(SetFixture.address(0).toString());
         set.node(1).synced = false;
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
         set.node(1).synced = true;
         set.node(1).readySince =
-                Optional.of(SetSketch.NOW.minus(Deadlines.STABLE).plusMillis(1));
+                Optional.of(SetFixture.NOW.minus(Deadlines.STABLE).plusMillis(1));
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
         set.later(Duration.ofMillis(1));
@@ -138,18 +138,18 @@ final class UpstreamsTest {
     }
 
     /// A chain in which node 2 bypassed node 1 and still replicates from the master, although node 1 is back.
-    private static SetSketch goneAround() {
-        return SetSketch.running(3).chain();
+    private static SetFixture bypassed() {
+        return SetFixture.running(3).chain();
     }
 
-    private static List<Action> plan(SetSketch set) {
+    private static List<Action> plan(SetFixture set) {
         ClusterView view = set.view();
         return TopologyPlanner.plan(view, view.observed().nodes().getFirst()).actions();
     }
 
     @Test
     void a_node_goes_back_below_a_replica_only_when_neither_is_far_ahead_of_the_other() {
-        SetSketch set = goneAround().with(2, node -> node.offset = 5_000_000);
+        SetFixture set = bypassed().with(2, node -> node.offset = 5_000_000);
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
         set.node(1).offset = 9_000_000;
@@ -161,23 +161,23 @@ final class UpstreamsTest {
 
     @Test
     void only_answers_of_the_same_moment_are_compared_and_both_are_asked_once_a_second() {
-        SetSketch set = goneAround().later(Duration.ofMillis(400));
+        SetFixture set = bypassed().later(Duration.ofMillis(400));
         set.node(1).askedAt = set.now;
         assertThat(plan(set))
                 .containsExactly(new Action.WaitUntil(
-                        SetSketch.NOW.plusSeconds(1), "waiting for cache-1 and cache-2 to reach the same offset"));
+                        SetFixture.NOW.plusSeconds(1), "waiting for cache-1 and cache-2 to reach the same offset"));
 
         set.later(Duration.ofMillis(600));
         assertThat(plan(set)).contains(new Action.PollStatus("cache-1"), new Action.PollStatus("cache-2"));
 
         set.node(1).askedAt = set.now;
         set.node(2).askedAt = set.now.plusMillis(1);
-        assertThat(plan(set)).contains(new Action.Follow("cache-2", 1, "cache-1", SetSketch.address(1)));
+        assertThat(plan(set)).contains(new Action.Follow("cache-2", 1, "cache-1", SetFixture.address(1)));
     }
 
     @Test
-    void a_node_finishes_its_copy_before_it_goes_back() {
-        SetSketch set = goneAround().with(2, node -> node.synced = false);
+    void a_node_finishes_its_full_sync_before_it_goes_back() {
+        SetFixture set = bypassed().with(2, node -> node.synced = false);
         set.node(2).linkStatus = LinkStatus.SYNC;
         set.node(2).linkDownMillis = 30_000;
 
@@ -185,45 +185,45 @@ final class UpstreamsTest {
     }
 
     @Test
-    void a_copy_from_a_node_that_is_not_heard_is_not_waited_for() {
-        SetSketch set = goneAround().with(2, node -> node.synced = false);
+    void a_full_sync_from_an_unreachable_node_is_not_waited_for() {
+        SetFixture set = bypassed().with(2, node -> node.synced = false);
         set.node(2).linkStatus = LinkStatus.SYNC;
         set.node(2).linkDownMillis = 30_000;
 
-        set.node(2).hears(0, false, SetSketch.TIMEOUT.toMillis() - 300);
+        set.node(2).reportsPeer(0, false, SetFixture.TIMEOUT.toMillis() - 300);
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
         assertThat(plan(set))
                 .contains(new Action.WaitUntil(set.now.plusMillis(300), "waiting for a node to get its link back"));
 
-        set.node(2).hears(0, true, SetSketch.TIMEOUT.toMillis());
+        set.node(2).reportsPeer(0, true, SetFixture.TIMEOUT.toMillis());
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
     @Test
     void a_node_that_gets_nothing_where_it_is_goes_back_at_once() {
-        SetSketch set = goneAround().with(1, node -> node.offset = 5_000_000);
-        set.node(2).hears(0, true, SetSketch.TIMEOUT.toMillis());
+        SetFixture set = bypassed().with(1, node -> node.offset = 5_000_000);
+        set.node(2).reportsPeer(0, true, SetFixture.TIMEOUT.toMillis());
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
 
-        set.node(2).hears(0, true, 50).synced = false;
+        set.node(2).reportsPeer(0, true, 50).synced = false;
         set.node(2).linkStatus = LinkStatus.DOWN;
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
-    private static SetSketch tree(int nodes) {
-        SetSketch set = SetSketch.running(nodes);
+    private static SetFixture tree(int nodes) {
+        SetFixture set = SetFixture.running(nodes);
         set.topology = TopologyType.TREE;
         return set;
     }
 
     /// The ordinals of the replicas' upstreams.
-    private static String shape(SetSketch set) {
+    private static String shape(SetFixture set) {
         return String.join(" ", upstreams(set).values()).replace("cache-", "");
     }
 
     @Test
     void a_tree_is_filled_level_by_level() {
-        SetSketch set = tree(9);
+        SetFixture set = tree(9);
         assertThat(shape(set)).isEqualTo("0 0 1 1 2 2 3 3");
 
         set.maxFanOut = 3;
@@ -232,26 +232,26 @@ final class UpstreamsTest {
 
     @Test
     void orphans_move_up_and_nobody_else_moves() {
-        assertThat(shape(tree(9).with(3, NodeSketch::silent))).isEqualTo("0 0 1 1 2 2 1 1");
+        assertThat(shape(tree(9).with(3, NodeFixture::silent))).isEqualTo("0 0 1 1 2 2 1 1");
         assertThat(shape(tree(9).without(1))).isEqualTo("0 0 0 2 2 3 3");
     }
 
     @Test
-    void a_fenced_node_carries_nobody() {
-        SetSketch set = tree(7);
+    void a_fenced_node_is_no_upstream() {
+        SetFixture set = tree(7);
         set.fenced = Set.of("cache-2");
 
         assertThat(shape(set)).isEqualTo("0 0 1 1 0 0");
     }
 
     @Test
-    void the_tree_is_looked_at_again_when_a_node_has_become_stable() {
-        ClusterView view = tree(7).with(1, node -> node.readySince = Optional.of(SetSketch.NOW))
+    void the_tree_is_replanned_when_a_node_has_become_stable() {
+        ClusterView view = tree(7).with(1, node -> node.readySince = Optional.of(SetFixture.NOW))
                 .view();
 
         assertThat(TopologyPlanner.plan(view, view.observed().nodes().getFirst())
                         .actions())
                 .contains(
-                        new Action.WaitUntil(SetSketch.NOW.plus(Deadlines.STABLE), "waiting for a node to be stable"));
+                        new Action.WaitUntil(SetFixture.NOW.plus(Deadlines.STABLE), "waiting for a node to be stable"));
     }
 }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeSketch;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class VolumeSnapshotSourceTest {
-    private static Optional<String> source(SetSketch set) {
+    private static Optional<String> source(SetFixture set) {
         return VolumeSnapshotSource.of(set.view()).map(ObservedNode::name);
     }
 
     @Test
     void a_synced_replica_is_taken_and_the_master_only_where_there_is_none() {
-        SetSketch set = SetSketch.running(3).with(1, node -> node.synced = false);
+        SetFixture set = SetFixture.running(3).with(1, node -> node.synced = false);
         assertThat(source(set)).contains("cache-2");
 
         assertThat(source(set.with(2, node -> node.deleting = true))).contains("cache-0");
@@ -23,6 +23,6 @@ final class VolumeSnapshotSourceTest {
 
     @Test
     void without_a_master_nobody_knows_which_data_are_current() {
-        assertThat(source(SetSketch.running(3).with(0, NodeSketch::silent))).isEmpty();
+        assertThat(source(SetFixture.running(3).with(0, NodeFixture::silent))).isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.topology.plan;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
-import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,26 +14,26 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class VoterPlanTest {
-    private static List<String> wantedVoters(SetSketch set) {
+    private static List<String> wantedVoters(SetFixture set) {
         return VoterPlan.nextChange(set.view()).stream()
-                .flatMap(wish -> ((EpochChangeRequest.ChangeVoters) wish).group().voters().stream())
+                .flatMap(request -> ((EpochChangeRequest.ChangeVoters) request).group().voters().stream())
                 .map(Voter::nodeId)
                 .toList();
     }
 
     /// Replaces the node with a synced replica of the same name on a new disk.
-    private static void isReplaced(SetSketch set, int ordinal) {
+    private static void isReplaced(SetFixture set, int ordinal) {
         set.node(ordinal).onNewDisk().asReplicaIn(1, 0);
     }
 
     @Test
     void a_set_that_is_complete_wants_nothing() {
-        assertThat(VoterPlan.nextChange(SetSketch.running(3).view())).isEmpty();
+        assertThat(VoterPlan.nextChange(SetFixture.running(3).view())).isEmpty();
     }
 
     @Test
     void a_synced_node_without_a_vote_gets_one() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
 
         assertThat(wantedVoters(set)).containsExactly("disk-0", "disk-1", "disk-2", "disk-3");
@@ -41,7 +41,7 @@ final class VoterPlanTest {
 
     @Test
     void a_node_that_is_not_synced_yet_gets_none() {
-        SetSketch set = SetSketch.running(3).learner(3).with(3, node -> node.synced = false);
+        SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.synced = false);
         set.replicas = 4;
 
         assertThat(wantedVoters(set)).isEmpty();
@@ -49,7 +49,7 @@ final class VoterPlanTest {
 
     @Test
     void a_node_that_cannot_prove_what_it_holds_gets_none() {
-        SetSketch set = SetSketch.running(3).learner(3).with(3, node -> node.intact = false);
+        SetFixture set = SetFixture.running(3).learner(3).with(3, node -> node.intact = false);
         set.replicas = 4;
 
         assertThat(wantedVoters(set)).isEmpty();
@@ -57,7 +57,7 @@ final class VoterPlanTest {
 
     @Test
     void one_voter_comes_at_a_time() {
-        SetSketch set = SetSketch.running(3).learner(3).learner(4);
+        SetFixture set = SetFixture.running(3).learner(3).learner(4);
         set.replicas = 5;
 
         assertThat(wantedVoters(set)).hasSize(4);
@@ -65,7 +65,7 @@ final class VoterPlanTest {
 
     @Test
     void a_lost_disk_is_replaced_by_the_one_that_came_under_its_name() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         isReplaced(set, 1);
 
         assertThat(wantedVoters(set)).containsExactly("disk-0", "disk-1b", "disk-2");
@@ -73,14 +73,14 @@ final class VoterPlanTest {
 
     @Test
     void a_lost_disk_is_not_replaced_before_its_successor_is_synced() {
-        SetSketch set = SetSketch.running(3).with(1, NodeSketch::onNewDisk);
+        SetFixture set = SetFixture.running(3).with(1, NodeFixture::onNewDisk);
 
         assertThat(wantedVoters(set)).isEmpty();
     }
 
     @Test
     void a_replacement_comes_before_an_addition() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         isReplaced(set, 2);
 
@@ -89,7 +89,7 @@ final class VoterPlanTest {
 
     @Test
     void a_node_that_is_scaled_away_loses_its_vote_the_highest_ordinal_first() {
-        SetSketch set = SetSketch.running(5);
+        SetFixture set = SetFixture.running(5);
         set.replicas = 3;
 
         assertThat(wantedVoters(set)).containsExactly("disk-0", "disk-1", "disk-2", "disk-3");
@@ -97,7 +97,7 @@ final class VoterPlanTest {
 
     @Test
     void the_master_keeps_its_vote_until_it_is_master_no_more() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.record(record -> record.withMaster(new MasterRecord(set.voter(2), 1), 1));
         set.node(0).asReplicaIn(1, 2);
         set.node(2).asMasterOf(1, set.groupOf(0, 1, 2));
@@ -108,7 +108,7 @@ final class VoterPlanTest {
 
     @Test
     void nothing_is_changed_while_a_change_is_unfinished() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.record(record -> record.withVoters(record.config(), Optional.of(set.groupOf(0, 1))));
 
@@ -117,8 +117,8 @@ final class VoterPlanTest {
 
     @Test
     void nothing_is_begun_that_could_not_be_committed() {
-        SetSketch set =
-                SetSketch.running(3).with(1, node -> node.synced = false).with(2, NodeSketch::silent);
+        SetFixture set =
+                SetFixture.running(3).with(1, node -> node.synced = false).with(2, NodeFixture::silent);
         set.replicas = 2;
 
         assertThat(VoterPlan.nextChange(set.view())).isEmpty();
@@ -126,19 +126,19 @@ final class VoterPlanTest {
 
     @Test
     void another_write_quorum_is_a_change_of_voters() {
-        SetSketch set = SetSketch.running(3);
+        SetFixture set = SetFixture.running(3);
         set.writeQuorum = OptionalInt.of(3);
 
-        EpochChangeRequest wish = VoterPlan.nextChange(set.view()).orElseThrow();
+        EpochChangeRequest request = VoterPlan.nextChange(set.view()).orElseThrow();
 
-        assertThat(((EpochChangeRequest.ChangeVoters) wish).group().writeQuorum())
+        assertThat(((EpochChangeRequest.ChangeVoters) request).group().writeQuorum())
                 .isEqualTo(3);
-        assertThat(wish.reason()).isEqualTo("the write quorum changes from 2 to 3");
+        assertThat(request.reason()).isEqualTo("the write quorum changes from 2 to 3");
     }
 
     @Test
     void where_no_single_step_can_be_committed_all_are_taken_at_once() {
-        SetSketch set = SetSketch.running(4);
+        SetFixture set = SetFixture.running(4);
         set.writeQuorum = OptionalInt.of(4);
         set.record(record -> record.withVoters(set.groupOf(0, 1, 2, 3), Optional.empty()));
         isReplaced(set, 2);
@@ -149,7 +149,7 @@ final class VoterPlanTest {
 
     @Test
     void two_nodes_that_are_scaled_away_and_lost_go_together_where_the_quorum_leaves_no_other_way() {
-        SetSketch set = SetSketch.running(5).without(3).without(4);
+        SetFixture set = SetFixture.running(5).without(3).without(4);
         set.writeQuorum = OptionalInt.of(4);
         set.record(record -> record.withVoters(set.groupOf(0, 1, 2, 3, 4), Optional.empty()));
         set.replicas = 3;
@@ -159,7 +159,7 @@ final class VoterPlanTest {
 
     @Test
     void the_node_that_is_replaced_next_gets_no_vote_before_that() {
-        SetSketch set = SetSketch.running(3).learner(3);
+        SetFixture set = SetFixture.running(3).learner(3);
         set.replicas = 4;
         set.revision = "r2";
 
@@ -168,7 +168,7 @@ final class VoterPlanTest {
 
     @Test
     void a_node_that_an_update_will_replace_later_gets_its_vote_or_the_update_could_never_go_on() {
-        SetSketch set = SetSketch.running(3).learner(3).learner(4);
+        SetFixture set = SetFixture.running(3).learner(3).learner(4);
         set.replicas = 5;
         set.revision = "r2";
 
@@ -176,24 +176,24 @@ final class VoterPlanTest {
     }
 
     @Test
-    void the_way_out_of_two_groups_that_cannot_commit_is_a_third_one_that_can() {
-        SetSketch set = SetSketch.running(3);
+    void the_fallback_for_two_groups_that_cannot_commit_is_a_third_that_can() {
+        SetFixture set = SetFixture.running(3);
         VoterGroup lost = new VoterGroup(
                 IntStream.range(0, 3)
-                        .mapToObj(i -> i == 0 ? set.voter(0) : new Voter("lost-" + i, SetSketch.name(i)))
+                        .mapToObj(i -> i == 0 ? set.voter(0) : new Voter("lost-" + i, SetFixture.name(i)))
                         .toList(),
                 2);
         set.record(record -> record.withVoters(VoterGroup.NONE, Optional.of(lost)));
 
-        EpochChangeRequest wish = VoterPlan.fallback(set.view(), lost).orElseThrow();
+        EpochChangeRequest request = VoterPlan.fallback(set.view(), lost).orElseThrow();
 
-        assertThat(((EpochChangeRequest.ChangeVoters) wish).group().nodeIds())
+        assertThat(((EpochChangeRequest.ChangeVoters) request).group().nodeIds())
                 .containsExactlyInAnyOrder("disk-0", "disk-1", "disk-2");
     }
 
     @Test
-    void there_is_no_way_out_into_one_of_the_groups_themselves() {
-        SetSketch set = SetSketch.running(3);
+    void the_fallback_is_never_one_of_the_two_groups() {
+        SetFixture set = SetFixture.running(3);
         set.record(record -> record.withVoters(set.groupOf(0, 1), Optional.of(set.groupOf(0, 1, 2))));
 
         assertThat(VoterPlan.fallback(set.view(), set.groupOf(0, 1))).isEmpty();

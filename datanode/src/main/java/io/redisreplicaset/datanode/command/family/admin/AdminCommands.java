@@ -156,8 +156,8 @@ public final class AdminCommands {
         in.reply().ok();
     }
 
-    private static Database database(Invocation in, int index, String complaint) {
-        long number = in.whole(index, Integer.MIN_VALUE, Integer.MAX_VALUE, complaint);
+    private static Database database(Invocation in, int index, String errorText) {
+        long number = in.whole(index, Integer.MIN_VALUE, Integer.MAX_VALUE, errorText);
         if (number < 0 || number >= in.node().keyspace().databaseCount()) {
             throw new ErrorReply("ERR DB index is out of range");
         }

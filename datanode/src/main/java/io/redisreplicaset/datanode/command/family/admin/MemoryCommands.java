@@ -89,8 +89,8 @@ final class MemoryCommands {
         in.reply().ok();
     }
 
-    private static String allocator(MemoryUsage facts) {
-        return "allocated: " + facts.allocated() + "\nactive: " + facts.active() + "\nresident: " + facts.resident()
+    private static String allocator(MemoryUsage memoryUsage) {
+        return "allocated: " + memoryUsage.allocated() + "\nactive: " + memoryUsage.active() + "\nresident: " + memoryUsage.resident()
                 + "\n";
     }
 }

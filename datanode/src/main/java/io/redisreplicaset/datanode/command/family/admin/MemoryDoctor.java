@@ -22,11 +22,11 @@ final class MemoryDoctor {
     private MemoryDoctor() {}
 
     static String report(ServerContext node) {
-        MemoryUsage facts = node.control().memory();
-        if (facts.used() < MIN_USED) {
+        MemoryUsage memoryUsage = node.control().memory();
+        if (memoryUsage.used() < MIN_USED) {
             return "This node holds too little data for a diagnosis.\n";
         }
-        List<String> findings = findings(facts, node);
+        List<String> findings = findings(memoryUsage, node);
         if (findings.isEmpty()) {
             return "No memory problems found.\n";
         }
@@ -35,32 +35,32 @@ final class MemoryDoctor {
         return text.toString();
     }
 
-    private static List<String> findings(MemoryUsage facts, ServerContext node) {
+    private static List<String> findings(MemoryUsage memoryUsage, ServerContext node) {
         List<String> findings = new ArrayList<>();
         if (node.stats().isInExcess()) {
-            findings.add("The node is full: it uses " + facts.used() / MB
+            findings.add("The node is full: it uses " + memoryUsage.used() / MB
                     + " MB and has reached maxmemory. Its eviction policy is "
                     + node.settings().get(Directives.MAX_MEMORY_POLICY)
                     + "; if that finds no key to evict, writes get -OOM.");
         }
-        if (MemoryUsage.ratio(facts.peak(), facts.used()) > HIGH_PEAK_RATIO) {
-            findings.add("At its peak the node used " + facts.peak() / MB + " MB, and now " + facts.used() / MB
+        if (MemoryUsage.ratio(memoryUsage.peak(), memoryUsage.used()) > HIGH_PEAK_RATIO) {
+            findings.add("At its peak the node used " + memoryUsage.peak() / MB + " MB, and now " + memoryUsage.used() / MB
                     + " MB. Free memory is returned to the OS gradually while no snapshot is running.");
         }
-        if (isWaste(facts.active(), facts.allocated())) {
-            findings.add("Fragmentation wastes " + (facts.active() - facts.allocated()) / MB
+        if (isWaste(memoryUsage.active(), memoryUsage.allocated())) {
+            findings.add("Fragmentation wastes " + (memoryUsage.active() - memoryUsage.allocated()) / MB
                     + " MB, left by deleted and replaced values. The node defragments in the " + "background; MEMORY PURGE starts that now.");
         }
-        if (isWaste(facts.resident(), facts.active())) {
+        if (isWaste(memoryUsage.resident(), memoryUsage.active())) {
             findings.add(
-                    (facts.resident() - facts.active()) / MB + " MB are free but not yet returned to the OS.");
+                    (memoryUsage.resident() - memoryUsage.active()) / MB + " MB are free but not yet returned to the OS.");
         }
-        if (facts.replicas() > MIN_WASTE) {
-            findings.add("Replica output buffers hold " + facts.replicas() / MB
+        if (memoryUsage.replicas() > MIN_WASTE) {
+            findings.add("Replica output buffers hold " + memoryUsage.replicas() / MB
                     + " MB beyond the backlog: INFO replication shows which of them lags.");
         }
-        if (facts.clients() / Math.max(1, node.clients().size()) > HIGH_CLIENT_BYTES) {
-            findings.add("Client buffers hold " + facts.clients() / MB
+        if (memoryUsage.clients() / Math.max(1, node.clients().size()) > HIGH_CLIENT_BYTES) {
+            findings.add("Client buffers hold " + memoryUsage.clients() / MB
                     + " MB of replies and messages: CLIENT LIST shows the amount per client (omem).");
         }
         if (node.scripts().cache().size() > MANY_SCRIPTS) {

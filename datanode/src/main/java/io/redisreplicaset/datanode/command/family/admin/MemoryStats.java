@@ -19,30 +19,30 @@ final class MemoryStats {
     static void reply(Invocation in) {
         int mark = in.reply().length();
         MemoryStats stats = new MemoryStats(in.reply());
-        MemoryUsage facts = in.node().control().memory();
+        MemoryUsage memoryUsage = in.node().control().memory();
         stats.parts(
-                facts,
+                memoryUsage,
                 in.node().scripts().cache().bytes(),
                 in.node().functions().libraries().heapBytes());
-        stats.data(facts, in.node().keyspace());
-        stats.allocator(facts);
+        stats.data(memoryUsage, in.node().keyspace());
+        stats.allocator(memoryUsage);
         in.reply().insertMapHeader(mark, stats.pairs);
     }
 
-    private void parts(MemoryUsage facts, long scriptBytes, long functionBytes) {
-        add("peak.allocated", facts.peak());
-        add("total.allocated", facts.used());
-        add("startup.allocated", facts.startup());
-        add("replication.backlog", facts.backlog());
-        add("clients.slaves", facts.replicas());
-        add("clients.normal", facts.clients());
+    private void parts(MemoryUsage memoryUsage, long scriptBytes, long functionBytes) {
+        add("peak.allocated", memoryUsage.peak());
+        add("total.allocated", memoryUsage.used());
+        add("startup.allocated", memoryUsage.startup());
+        add("replication.backlog", memoryUsage.backlog());
+        add("clients.slaves", memoryUsage.replicas());
+        add("clients.normal", memoryUsage.clients());
         add("cluster.links", 0);
-        add("aof.buffer", facts.aofBuffer());
+        add("aof.buffer", memoryUsage.aofBuffer());
         add("lua.caches", scriptBytes);
         add("functions.caches", functionBytes);
     }
 
-    private void data(MemoryUsage facts, Keyspace keyspace) {
+    private void data(MemoryUsage memoryUsage, Keyspace keyspace) {
         for (Database database : keyspace.databases()) {
             if (database.size() > 0) {
                 pairs++;
@@ -57,26 +57,26 @@ final class MemoryStats {
             }
         }
         long keys = keyspace.size();
-        add("overhead.total", facts.overhead());
+        add("overhead.total", memoryUsage.overhead());
         add("keys.count", keys);
-        add("keys.bytes-per-key", keys == 0 ? 0 : Math.max(0, facts.used() - facts.startup()) / keys);
-        add("dataset.bytes", facts.dataset());
-        add("dataset.percentage", facts.datasetPercent());
-        add("peak.percentage", facts.peakPercent());
+        add("keys.bytes-per-key", keys == 0 ? 0 : Math.max(0, memoryUsage.used() - memoryUsage.startup()) / keys);
+        add("dataset.bytes", memoryUsage.dataset());
+        add("dataset.percentage", memoryUsage.datasetPercent());
+        add("peak.percentage", memoryUsage.peakPercent());
     }
 
-    private void allocator(MemoryUsage facts) {
-        add("allocator.allocated", facts.allocated());
-        add("allocator.active", facts.active());
-        add("allocator.resident", facts.resident());
-        add("allocator-fragmentation.ratio", MemoryUsage.ratio(facts.active(), facts.allocated()));
-        add("allocator-fragmentation.bytes", facts.active() - facts.allocated());
-        add("allocator-rss.ratio", MemoryUsage.ratio(facts.resident(), facts.active()));
-        add("allocator-rss.bytes", facts.resident() - facts.active());
-        add("rss-overhead.ratio", MemoryUsage.ratio(facts.process(), facts.resident()));
-        add("rss-overhead.bytes", facts.process() - facts.resident());
-        add("fragmentation", MemoryUsage.ratio(facts.process(), facts.used()));
-        add("fragmentation.bytes", facts.process() - facts.used());
+    private void allocator(MemoryUsage memoryUsage) {
+        add("allocator.allocated", memoryUsage.allocated());
+        add("allocator.active", memoryUsage.active());
+        add("allocator.resident", memoryUsage.resident());
+        add("allocator-fragmentation.ratio", MemoryUsage.ratio(memoryUsage.active(), memoryUsage.allocated()));
+        add("allocator-fragmentation.bytes", memoryUsage.active() - memoryUsage.allocated());
+        add("allocator-rss.ratio", MemoryUsage.ratio(memoryUsage.resident(), memoryUsage.active()));
+        add("allocator-rss.bytes", memoryUsage.resident() - memoryUsage.active());
+        add("rss-overhead.ratio", MemoryUsage.ratio(memoryUsage.process(), memoryUsage.resident()));
+        add("rss-overhead.bytes", memoryUsage.process() - memoryUsage.resident());
+        add("fragmentation", MemoryUsage.ratio(memoryUsage.process(), memoryUsage.used()));
+        add("fragmentation.bytes", memoryUsage.process() - memoryUsage.used());
     }
 
     private void add(String name, long value) {

@@ -7,7 +7,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FOR_TEST_SCRI
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STEERS;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
@@ -42,32 +42,32 @@ final class ClientCommands {
                                 .arguments("mode(YES|NO)")
                                 .help("(YES|NO)")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         TrackingCommands::caching)
                 .sub(
                         named("getredir", 2, "6.0.0", "Returns the id of the client that receives this connection's invalidations.")
                                 .help("")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         in -> in.reply().integer(Tracking.redirectOf(in.client().tracking())))
                 .sub(
                         named("getname", 2, "2.6.9", "Returns this connection's name.")
                                 .help("")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::getName)
                 .sub(
                         named("id", 2, "5.0.0", "Returns this connection's id.")
                                 .help("")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         in -> in.reply().integer(in.client().id()))
                 .sub(
                         named("info", 2, "6.2.0", "Returns this connection's line of CLIENT LIST.")
                                 .help("")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         in -> in.reply().verbatim("txt", line(in, in.client()) + "\n"))
                 .sub(
                         named(
@@ -84,7 +84,7 @@ final class ClientCommands {
                                 .help("<ip:port>", "Closes the connection from an address.")
                                 .help("<option> <value> [<option> <value> [...]]")
                                 .complexity("O(N)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::kill)
                 .sub(
                         named("list", -2, "2.4.0", "Returns one line per connection, optionally filtered by TYPE or ID.")
@@ -96,41 +96,41 @@ final class ClientCommands {
                                 .help("[options ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS, FOR_TEST_SCRIPTS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED, FOR_TEST_SCRIPTS),
                         ClientCommands::list)
                 .sub(
                         named("unpause", 2, "6.2.0", "Ends a CLIENT PAUSE early.")
                                 .help("")
                                 .complexity("O(N)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::unpause)
                 .sub(
                         named("pause", -3, "2.9.50", "Postpones all requests, or only writes, for a number of milliseconds.")
                                 .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
                                 .help("<timeout> [WRITE|ALL]")
                                 .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::pause)
                 .sub(
                         named("reply", 3, "3.2.0", "Turns replies to this connection on or off, or skips the next one.")
                                 .arguments("on_off_skip(ON|OFF|SKIP)")
                                 .help("(ON|OFF|SKIP)")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::reply)
                 .sub(
                         named("setname", 3, "2.6.9", "Names this connection.")
                                 .arguments("connection-name")
                                 .help("<name>")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::setName)
                 .sub(
                         named("unblock", -3, "5.0.0", "Wakes a client that is waiting in a blocking command.")
                                 .arguments("client-id:integer [timeout_error(TIMEOUT|ERROR)]")
                                 .help("<clientid> [TIMEOUT|ERROR]")
                                 .complexity("O(log N)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::unblock)
                 .sub(
                         named(
@@ -145,13 +145,13 @@ final class ClientCommands {
                                 .help(
                                         "(ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]\n         [OPTIN] [OPTOUT] [NOLOOP]")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         TrackingCommands::tracking)
                 .sub(
                         named("trackinginfo", 2, "6.2.0", "Returns this connection's CLIENT TRACKING options.")
                                 .help("")
                                 .complexity("O(1)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         TrackingCommands::info)
                 .sub(
                         named(
@@ -162,12 +162,12 @@ final class ClientCommands {
                                 .arguments("enabled(ON|OFF)")
                                 .help("(ON|OFF)")
                                 .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noEvict)
                 .sub(
                         named("setinfo", 4, "2.4.0", "Records the name or version of the client library.")
                                 .help("(LIB-NAME|LIB-VER) <value>")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::setInfo)
                 .sub(
                         named(
@@ -176,9 +176,9 @@ final class ClientCommands {
                                         "2.4.0",
                                         "Sets whether this connection's commands leave the LRU/LFU data of keys unchanged.")
                                 .help("(ON|OFF)")
-                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                                .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noTouch)
-                .sub(HelpText.since("5.0.0").flags(STEERS), HelpText.OF_SUBCOMMANDS)
+                .sub(HelpText.since("5.0.0").flags(RUNS_WHILE_PAUSED), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
 

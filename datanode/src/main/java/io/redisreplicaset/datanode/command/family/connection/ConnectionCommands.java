@@ -3,13 +3,13 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.FRAMES_HISTORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_AUTH;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.TELLS_HEALTH;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.HEALTH_CHECK;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.TRANSACTION;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
@@ -34,7 +34,7 @@ public final class ConnectionCommands {
                 .arguments("[message]")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
-                .flags(FAST, FRAMES_HISTORY, SUBSCRIBED, TELLS_HEALTH)
+                .flags(FAST, STREAM_FRAMING, SUBSCRIBED, HEALTH_CHECK)
                 .runs(ConnectionCommands::ping));
         table.add(define(CommandGroup.CONNECTION, "echo", 2, "1.0.0", "Returns the argument.")
                 .arguments("message")
@@ -44,7 +44,7 @@ public final class ConnectionCommands {
         table.add(define(CommandGroup.CONNECTION, "select", 2, "1.0.0", "Switches this connection to another database.")
                 .arguments("index:integer")
                 .complexity("O(1)")
-                .flags(LOADING, STALE, FAST, FRAMES_HISTORY)
+                .flags(LOADING, STALE, FAST, STREAM_FRAMING)
                 .runs(ConnectionCommands::select));
         table.add(define(CommandGroup.CONNECTION, "auth", -2, "1.0.0", "Logs in with a password, or with a user name and password.")
                 .arguments("[username@6.0.0] password")

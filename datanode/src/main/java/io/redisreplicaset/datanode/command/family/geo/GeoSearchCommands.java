@@ -134,7 +134,7 @@ final class GeoSearchCommands {
         try {
             for (GeoSearch.Found one : found) {
                 double score = query.storesDistance ? one.distance() / query.unit.metres : one.score();
-                result.requireRoom(one.member().length);
+                result.reserveElementBytes(one.member().length);
                 boolean _ = result.put(one.member(), score);
             }
         } catch (MemoryRefusedException refused) {

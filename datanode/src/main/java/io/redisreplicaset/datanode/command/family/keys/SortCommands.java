@@ -261,7 +261,7 @@ final class SortCommands {
             byte[] nothing = {};
             forEachOutput(in, options, elements, shown -> {
                 byte[] element = Objects.requireNonNullElse(shown, nothing);
-                result.requireRoom(element.length);
+                result.reserveElementBytes(element.length);
                 result.addLast(element);
             });
         } catch (MemoryRefusedException | ErrorReply refused) {

@@ -5,13 +5,13 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.CHANGES_ROLE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.FRAMES_HISTORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_MULTI;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STEERS;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.client.BlockReason;
@@ -56,7 +56,7 @@ public final class ReplicationCommands {
         table.add(define(CommandGroup.SERVER, "replconf", -1, "3.0.0", "Exchanges options and offsets between a replica and its master.")
                 .complexity("O(1)")
                 .internal()
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, FRAMES_HISTORY)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, STREAM_FRAMING)
                 .runs(in -> in.node().replication().replconf(in)));
         table.add(define(CommandGroup.SERVER, "role", 1, "2.8.12", "Reports whether this server is a master or a replica, and its replication links.")
                 .complexity("O(1)")
@@ -77,7 +77,7 @@ public final class ReplicationCommands {
                 .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
         table.add(define(CommandGroup.SERVER, "replicaset", -2, "7.0.0", "Internal control command for the operator and the data nodes of a set.")
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, STEERS)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, RUNS_WHILE_PAUSED)
                 .runs(in -> in.node().membership().run(in)));
     }
 

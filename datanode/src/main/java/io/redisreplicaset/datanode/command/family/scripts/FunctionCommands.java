@@ -215,10 +215,10 @@ public final class FunctionCommands {
             throw new ErrorReply("ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
         }
         byte[] payload = in.bytes(2);
-        boolean isWhole = in.client().isUpstream()
+        boolean hasValidFooter = in.client().isUpstream()
                 ? LibrariesPayload.isValidForAnyVersion(payload)
                 : LibrariesPayload.isValid(payload);
-        if (!isWhole) {
+        if (!hasValidFooter) {
             throw new ErrorReply("ERR DUMP payload version or checksum are wrong");
         }
         if (!LibrariesPayload.isOfLibraries(payload)) {

@@ -3,7 +3,7 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.FRAMES_HISTORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_MANDATORY_KEYS;
@@ -94,7 +94,7 @@ public final class ScriptCommands {
                                 """)
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
-                                .flags(NOSCRIPT, FRAMES_HISTORY)
+                                .flags(NOSCRIPT, STREAM_FRAMING)
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::flush)
                 .sub(
@@ -115,7 +115,7 @@ public final class ScriptCommands {
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 // Allowed in the replication stream: Redis before 7.0 replicates SCRIPT LOAD and SCRIPT
                                 // FLUSH.
-                                .flags(NOSCRIPT, STALE, FRAMES_HISTORY)
+                                .flags(NOSCRIPT, STALE, STREAM_FRAMING)
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::load)
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)

@@ -8,7 +8,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.PUBSUB;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STEERS;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
@@ -125,7 +125,7 @@ public final class SentinelCommands {
 
     /// Allows a command in every server state: loading, stale, busy or paused.
     private static CommandBuilder always(CommandBuilder command) {
-        return command.flags(LOADING, STALE, ALLOW_BUSY, STEERS);
+        return command.flags(LOADING, STALE, ALLOW_BUSY, RUNS_WHILE_PAUSED);
     }
 
     private void run(Invocation in, Subcommand subcommand) {

@@ -138,7 +138,7 @@ final class SetAlgebra {
         SetValue result = SetValue.create(in.node().keyspace().values());
         try {
             operation.run(in, sets, member -> {
-                result.requireRoom(member.length);
+                result.reserveElementBytes(member.length);
                 boolean _ = result.add(member);
                 return true;
             });
@@ -178,7 +178,7 @@ final class SetAlgebra {
             for (SetValue set : sets) {
                 if (set != null) {
                     set.forEach(member -> {
-                        in.spend(1); seen.requireRoom(member.length); boolean _ = seen.add(member) && found.test(member);
+                        in.spend(1); seen.reserveElementBytes(member.length); boolean _ = seen.add(member) && found.test(member);
                     });
                 }
             }

@@ -32,7 +32,7 @@ public final class DiffOperands {
         try {
             for (CollectionValue other : others) {
                 for (ElementIterator iterator = other.elements(); iterator.next(); ) {
-                    in.spend(1); byte[] member = iterator.element(); together.requireRoom(member.length); boolean _ = together.add(member);
+                    in.spend(1); byte[] member = iterator.element(); together.reserveElementBytes(member.length); boolean _ = together.add(member);
                 }
             }
             subtraction.accept(together::contains);

@@ -109,8 +109,8 @@ record RangeQuery(
 
     private static RangeBound member(byte[] text, boolean isUpper) {
         char kind = text.length == 0 ? ' ' : (char) text[0];
-        boolean isWhole = text.length == 1;
-        if (isWhole && (kind == '-' || kind == '+')) {
+        boolean isSingleByte = text.length == 1;
+        if (isSingleByte && (kind == '-' || kind == '+')) {
             return new RangeBound.AtEnd(kind == '+');
         }
         if (kind != '(' && kind != '[') {

@@ -250,7 +250,7 @@ final class SortedSetAlgebra {
     private static void unite(Invocation in, Options options, SortedSetValue result) {
         for (Source source : options.sources) {
             source.forEach((member, score) -> {
-                in.spend(1); result.requireRoom(member.length);
+                in.spend(1); result.reserveElementBytes(member.length);
                 double before = result.score(member);
                 result.put(member, Double.isNaN(before) ? score : options.aggregate.applyAsDouble(before, score));
             });
@@ -297,7 +297,7 @@ final class SortedSetAlgebra {
                 }));
     }
 
-private static void add(SortedSetValue result, byte[] member, double score) { result.requireRoom(member.length); result.put(member, score); }
+private static void add(SortedSetValue result, byte[] member, double score) { result.reserveElementBytes(member.length); result.put(member, score); }
 
     private static void reply(Invocation in, Operation operation) {
         Options options = parse(in, 1, operation, false);

@@ -138,7 +138,7 @@ final class SortedSetRanges {
             RangeQuery.Positions positions = query.positions(set);
             try {
                 positions.forEach(set, (member, score) -> {
-                    result.requireRoom(member.length);
+                    result.reserveElementBytes(member.length);
                     boolean _ = result.put(member, score);
                 });
             } catch (MemoryRefusedException refused) {

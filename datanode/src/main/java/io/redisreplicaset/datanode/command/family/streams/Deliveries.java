@@ -128,15 +128,15 @@ final class Deliveries {
     // ------------------------------------------------------------------ updating the group
 
     /// Whether there is memory for this many more pending entries, in addition to those already in the reply.
-    boolean hasRoomFor(ConsumerGroupChanges work, long entries) {
-        return options.needsNoAcknowledgement() || work.group.hasRoomFor(newEntries + entries);
+    boolean hasMemoryFor(ConsumerGroupChanges work, long entries) {
+        return options.needsNoAcknowledgement() || work.group.reservePending(newEntries + entries);
     }
 
     /// How many more entries XREADGROUP may deliver now. Each is propagated as an XCLAIM, which uses heap budget.
     /// The consumer gets the rest with its next request.
     ///
-    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if none fit and the reply is still empty, which the
-    ///     client would take to mean "no entries"
+    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if none fit and the reply is still empty, which
+    ///     the client would take to mean "no entries"
     long maxEntries(ConsumerGroupChanges work) {
         long max = options.needsNoAcknowledgement() ? Long.MAX_VALUE : budget.commandsOf(propagatedSize(work));
         if (max == 0 && streams == 0) {

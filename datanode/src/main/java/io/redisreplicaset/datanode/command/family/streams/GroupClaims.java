@@ -127,7 +127,7 @@ final class GroupClaims {
             ids.add(id);
         }
         Options options = new Options(in, 5 + ids.size());
-        if (!work.group.hasRoomFor(options.isForced ? ids.size() : 0)) {
+        if (!work.group.reservePending(options.isForced ? ids.size() : 0)) {
             throw ErrorReply.memoryRefused();
         }
         in.propagateNoRequest();
@@ -200,7 +200,7 @@ final class GroupClaims {
             }
         }
         ConsumerGroupChanges work = work(in, in.stream(in.lookupWrite(1)));
-        if (!work.group.hasRoomFor(0)) {
+        if (!work.group.reservePending(0)) {
             throw ErrorReply.memoryRefused();
         }
         in.propagateNoRequest();

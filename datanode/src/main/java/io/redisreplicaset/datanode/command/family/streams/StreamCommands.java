@@ -153,9 +153,9 @@ public final class StreamCommands {
         in.reply().ok();
     }
 
-    static void require(boolean isRight, String complaint) {
+    static void require(boolean isRight, String errorText) {
         if (!isRight) {
-            throw new ErrorReply("ERR " + complaint);
+            throw new ErrorReply("ERR " + errorText);
         }
     }
 }

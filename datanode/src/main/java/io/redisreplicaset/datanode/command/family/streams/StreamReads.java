@@ -167,7 +167,7 @@ final class StreamReads {
         if (max == 0) {
             return;
         }
-        if (!deliveries.hasRoomFor(work, Math.min(max, work.stream.size()))) {
+        if (!deliveries.hasMemoryFor(work, Math.min(max, work.stream.size()))) {
             throw ErrorReply.memoryRefused();
         }
         int mark = in.reply().length();

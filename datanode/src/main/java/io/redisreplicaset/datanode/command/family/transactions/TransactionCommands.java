@@ -4,7 +4,7 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.EXECUTES;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.FRAMES_HISTORY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
@@ -31,14 +31,14 @@ public final class TransactionCommands {
     public static void register(CommandTable table) {
         table.add(define(CommandGroup.TRANSACTIONS, "multi", 1, "1.2.0", "Begins a transaction.")
                 .complexity("O(1)")
-                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, STREAM_FRAMING)
                 .runs(TransactionCommands::multi));
         table.add(define(CommandGroup.TRANSACTIONS, "exec", 1, "1.2.0", "Runs the queued commands.")
-                .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, FRAMES_HISTORY)
+                .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, STREAM_FRAMING)
                 .runs(TransactionCommands::exec));
         table.add(define(CommandGroup.TRANSACTIONS, "discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
                 .complexity("O(N)")
-                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, STREAM_FRAMING)
                 .runs(TransactionCommands::discard));
         table.add(define(CommandGroup.TRANSACTIONS, "watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
                 .arguments("key...")

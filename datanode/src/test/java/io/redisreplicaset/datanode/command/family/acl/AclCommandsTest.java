@@ -51,17 +51,17 @@ final class AclCommandsTest {
 
         assertThat(admin.send("ACL DELUSER ann nobody")).isEqualTo(":1");
 
-        assertThat(ann.isGone()).isTrue();
-        assertThat(admin.isGone()).isFalse();
+        assertThat(ann.isDisconnected()).isTrue();
+        assertThat(admin.isDisconnected()).isFalse();
     }
 
     @Test
-    void a_user_who_removes_itself_hears_the_reply() {
+    void a_user_that_deletes_itself_receives_the_reply() {
         makeAnn("+@all");
 
         assertThat(ann.send("ACL DELUSER ann")).isEqualTo(":1");
 
-        assertThat(ann.isGone()).isTrue();
+        assertThat(ann.isDisconnected()).isTrue();
     }
 
     @ParameterizedTest
@@ -71,9 +71,9 @@ final class AclCommandsTest {
         ann.send(subscribe);
 
         admin.send("ACL SETUSER ann resetchannels &a");
-        assertThat(ann.isGone()).isFalse();
+        assertThat(ann.isDisconnected()).isFalse();
         admin.send("ACL SETUSER ann resetchannels &b");
-        assertThat(ann.isGone()).isTrue();
+        assertThat(ann.isDisconnected()).isTrue();
     }
 
     @Test
@@ -92,7 +92,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void the_user_of_the_set_stays_whatever_is_said_of_users() {
+    void acl_commands_do_not_affect_the_internal_user() {
         ann.client().loggedIn(InternalUser.OPERATOR.user());
         node.core.clientState().access().useFile(new FileInMemory("user bob on"));
 
@@ -100,7 +100,7 @@ final class AclCommandsTest {
         assertThat(admin.send("ACL DELUSER replicaset")).startsWith("-ERR ");
         assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
 
-        assertThat(ann.isGone()).isFalse();
+        assertThat(ann.isDisconnected()).isFalse();
         assertThat(ann.send("ACL WHOAMI")).isEqualTo("\"replicaset\"");
     }
 
@@ -120,8 +120,8 @@ final class AclCommandsTest {
                         """);
         assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
 
-        assertThat(ann.isGone()).isTrue();
-        assertThat(admin.isGone()).isFalse();
+        assertThat(ann.isDisconnected()).isTrue();
+        assertThat(admin.isDisconnected()).isFalse();
     }
 
     @Test
@@ -136,13 +136,13 @@ final class AclCommandsTest {
     }
 
     @Test
-    void the_log_tells_who_was_refused_what_and_where() {
+    void the_log_records_user_object_and_context_of_each_denial() {
         makeAnn("+multi +eval +set ~a");
         ann.send("GET a");
         ann.send("GET a");
         ann.send("SET b 1");
         ann.send("EVAL", "return redis.call('get', 'a')", "0");
-        node.turn();
+        node.runIteration();
         ann.send("MULTI");
         ann.send("SET c 1");
         admin.send("AUTH eve x");
@@ -171,7 +171,7 @@ final class AclCommandsTest {
     }
 
     @Test
-    void nobody_is_shown_a_password() {
+    void the_slow_log_redacts_passwords() {
         admin.send("CONFIG SET slowlog-log-slower-than 0");
 
         admin.send("ACL SETUSER ann >secret");

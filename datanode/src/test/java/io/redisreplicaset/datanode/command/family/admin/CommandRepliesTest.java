@@ -13,7 +13,7 @@ final class CommandRepliesTest {
     private final ClientUnderTest client = node.client();
 
     @Test
-    void tells_of_a_command_in_both_protocols() {
+    void describes_a_command_in_both_protocols() {
         assertThat(client.send("COMMAND INFO get"))
                 .isEqualTo(
                         "[[\"get\", :2, [+readonly, +fast], :1, :1, :1, [+@read, +@string, +@fast], [], [[\"flags\", [+RO, +access],"
@@ -31,7 +31,7 @@ final class CommandRepliesTest {
     }
 
     @Test
-    void the_keys_after_an_option_have_the_flags_that_redis_tells() {
+    void the_keys_after_an_option_have_the_same_flags_as_in_redis() {
         assertThat(client.send("COMMAND GETKEYSANDFLAGS MIGRATE host 1  0 0 KEYS a b"))
                 .isEqualTo("[[\"a\", [+RW, +access, +delete]], [\"b\", [+RW, +access, +delete]]]");
     }
@@ -55,7 +55,7 @@ final class CommandRepliesTest {
     }
 
     @Test
-    void who_compares_a_value_needs_the_right_to_read_it() {
+    void comparing_a_value_requires_read_permission() {
         client.send("ACL SETUSER writer on nopass +@all %W~*");
         client.send("AUTH writer any");
 

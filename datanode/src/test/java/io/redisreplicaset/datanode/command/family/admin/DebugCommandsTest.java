@@ -20,7 +20,7 @@ final class DebugCommandsTest {
     }
 
     @Test
-    void takes_a_payload_in_spite_of_its_checksum_but_no_value_that_is_none() {
+    void skipping_checksum_validation_still_rejects_an_invalid_value() {
         byte[] string = HexFormat.of().parseHex("000161" + "0a00" + "0000000000000001");
         byte[] nothing = HexFormat.of().parseHex("630161" + "0a00" + "0000000000000001");
         assertThat(restore(string)).startsWith("-ERR DUMP payload version or checksum");
@@ -41,27 +41,27 @@ final class DebugCommandsTest {
     }
 
     @Test
-    void lets_the_work_by_the_clock_rest() {
+    void pause_cron_suspends_periodic_tasks() {
         client.send("DEBUG PAUSE-CRON 1");
-        node.pass(200);
-        assertThat(node.surroundings.asked).doesNotContain("tick");
+        node.advanceTime(200);
+        assertThat(node.dependencies.recordedCalls).doesNotContain("tick");
 
         client.send("DEBUG PAUSE-CRON 0");
-        node.pass(200);
-        assertThat(Collections.frequency(node.surroundings.asked, "tick")).isEqualTo(1);
+        node.advanceTime(200);
+        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick")).isEqualTo(1);
     }
 
     @Test
     void writes_all_settings_into_the_configuration() {
-        node.surroundings.fileLines = List.of("# mine", "hz 10");
+        node.dependencies.fileLines = List.of("# mine", "hz 10");
 
         assertThat(client.send("DEBUG CONFIG-REWRITE-FORCE-ALL")).isEqualTo("+OK");
 
-        assertThat(node.surroundings.fileLines)
+        assertThat(node.dependencies.fileLines)
                 .startsWith("# mine", "hz 10")
                 .contains("timeout 0", "maxclients 10000")
                 .noneMatch(line -> line.startsWith("replicaof"));
-        List<String> lines = node.surroundings.fileLines;
+        List<String> lines = node.dependencies.fileLines;
         EngineUnderTest again = new EngineUnderTest(lines.toArray(String[]::new));
         assertThat(again.client().send("CONFIG GET *")).isEqualTo(client.send("CONFIG GET *"));
     }

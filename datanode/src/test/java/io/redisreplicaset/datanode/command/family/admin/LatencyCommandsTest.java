@@ -87,7 +87,7 @@ final class LatencyCommandsTest {
     }
 
     @Test
-    void tells_how_long_commands_took() {
+    void reports_command_latencies() {
         client.send("GET a");
         client.send("GET a");
         client.send("CLIENT ID");

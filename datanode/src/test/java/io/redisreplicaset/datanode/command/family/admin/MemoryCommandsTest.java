@@ -42,7 +42,7 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void a_new_string_has_no_room_to_spare_and_one_that_grows_has_some() {
+    void only_a_string_that_has_grown_has_spare_capacity() {
         client.send("SETRANGE a 100000 x");
         assertThat(node.engine.control().memory().dataset()).isBetween(100_000L, 110_000L);
 
@@ -55,7 +55,7 @@ final class MemoryCommandsTest {
         client.send("XADD s 1-1 a b");
         client.send("XGROUP CREATE s group $");
         client.send("XGROUP DESTROY s group");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.send("INFO memory")).contains("lazyfreed_objects:0");
     }
@@ -75,13 +75,13 @@ final class MemoryCommandsTest {
     }
 
     @Test
-    void keys_of_a_flushed_database_are_freed_behind_the_command() {
+    void keys_of_a_flushed_database_are_freed_lazily() {
         client.send("DEBUG POPULATE 5000");
         client.send("FLUSHALL ASYNC");
         assertThat(client.send("INFO memory")).contains("lazyfree_pending_objects:5000", "lazyfreed_objects:0");
 
         while (node.core.dataset().keyspace().hasPendingLazyFree()) {
-            node.turn();
+            node.runIteration();
         }
 
         assertThat(client.send("INFO memory")).contains("lazyfree_pending_objects:0", "lazyfreed_objects:5000");

@@ -68,7 +68,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void shows_who_has_not_said_the_password() {
+    void shows_an_unauthenticated_client() {
         client.send("CONFIG SET requirepass secret");
         ClientUnderTest stranger = node.client();
 
@@ -116,7 +116,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void spares_whoever_kills_unless_that_is_not_wanted() {
+    void kill_skips_the_caller_unless_skipme_is_no() {
         assertThat(client.send("CLIENT KILL TYPE normal")).isEqualTo(":1");
         assertThat(client.connection.closesAfterFlush).isFalse();
 
@@ -125,8 +125,8 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void kills_oneself_by_address_behind_the_reply() {
-        assertThat(client.sendTogether("CLIENT KILL 10.0.0.1:40001", "PING")).isEqualTo("+OK");
+    void kills_the_caller_by_address_after_the_reply() {
+        assertThat(client.sendPipeline("CLIENT KILL 10.0.0.1:40001", "PING")).isEqualTo("+OK");
 
         assertThat(client.connection.closesAfterFlush).isTrue();
         assertThat(client.connection.isClosed).isFalse();
@@ -145,7 +145,7 @@ final class ClientCommandsTest {
     }
 
     @Test
-    void tells_each_client_its_id() {
+    void returns_the_id_of_each_client() {
         assertThat(client.send("CLIENT ID")).isEqualTo(":1");
         assertThat(other.send("CLIENT ID")).isEqualTo(":2");
     }

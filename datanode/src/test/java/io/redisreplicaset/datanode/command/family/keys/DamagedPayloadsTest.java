@@ -128,7 +128,7 @@ final class DamagedPayloadsTest {
         "fields of a zipmap, 0907%s0161010062ff, fe, 02",
         "end of a zipmap, 090cfe0161010062%s63010064ff, 01, ff"
     })
-    void refuses_a_packed_value_that_contradicts_itself(String what, String hex, String right, String wrong) {
+    void rejects_an_inconsistent_compact_encoding(String what, String hex, String right, String wrong) {
         byte[] sound = HexFormat.of().parseHex(hex.replace("%s", right));
         byte[] damaged = HexFormat.of().parseHex(hex.replace("%s", wrong));
 
@@ -141,7 +141,7 @@ final class DamagedPayloadsTest {
     @CsvSource({"number of entries, ff020901, ff030901", "id of a deleted entry, 03010801, 03010001"})
     void refuses_a_stream_that_contradicts_itself(String what, String right, String wrong) {
         client.send("CONFIG SET rdbcompression no");
-        client.sendTogether("XADD k 1-1 a x", "XADD k 5-1 a x", "XADD k 9-1 a x", "XDEL k 9-1");
+        client.sendPipeline("XADD k 1-1 a x", "XADD k 5-1 a x", "XADD k 9-1 a x", "XDEL k 9-1");
         String sound = HexFormat.of().formatHex(dump());
         assertThat(sound).containsOnlyOnce(right);
 
@@ -152,7 +152,7 @@ final class DamagedPayloadsTest {
 
     @Test
     void takes_a_stream_that_was_set_back_before_a_deleted_entry() {
-        client.sendTogether("XADD k 1-1 a x", "XADD k 9-1 a x", "XDEL k 9-1", "XSETID k 1-1");
+        client.sendPipeline("XADD k 1-1 a x", "XADD k 9-1 a x", "XDEL k 9-1", "XSETID k 1-1");
         assertThat(client.send("XADD k 2-1 a x")).isEqualTo("\"2-1\"");
 
         assertCanBeSavedAndLoaded();
@@ -173,17 +173,17 @@ final class DamagedPayloadsTest {
         int accepted = 0;
         for (int round = 0; round < ROUNDS; round++) {
             byte[] damaged = damage(sound);
-            StringBuilder story = new StringBuilder(HexFormat.of().formatHex(damaged));
+            StringBuilder trace = new StringBuilder(HexFormat.of().formatHex(damaged));
             try {
                 String reply = restore("k", damaged);
                 if (!reply.equals(REFUSED)) {
                     assertThat(reply).isEqualTo("+OK");
                     accepted++;
-                    useKey(story);
+                    useKey(trace);
                 }
                 assertThat(bytesAfterFlush()).isEqualTo(emptyBytes);
             } catch (RuntimeException | AssertionError failure) {
-                throw new AssertionError("seed " + SEED + ", round " + round + ": " + story, failure);
+                throw new AssertionError("seed " + SEED + ", round " + round + ": " + trace, failure);
             }
         }
         assertThat(accepted).isBetween(1, ROUNDS - 1);
@@ -207,8 +207,8 @@ final class DamagedPayloadsTest {
         return value;
     }
 
-    /// @param story collects each command for the failure message
-    private void useKey(StringBuilder story) {
+    /// @param trace collects each command for the failure message
+    private void useKey(StringBuilder trace) {
         String type = client.send("TYPE k");
         if (type.equals("+none")) {
             return; // every hash field had expired
@@ -217,10 +217,10 @@ final class DamagedPayloadsTest {
         String[] commands = all.split(";", -1);
         for (int i = 0; i < COMMANDS_A_ROUND; i++) {
             String command = commands[random.nextInt(commands.length)];
-            story.append(';').append(command);
+            trace.append(';').append(command);
             assertThat(client.send(command)).isNotEmpty();
         }
-        node.pass(10);
+        node.advanceTime(10);
         if (client.send("EXISTS k").equals(":1")) {
             assertCanBeSavedAndLoaded();
         }
@@ -235,8 +235,8 @@ final class DamagedPayloadsTest {
     private long bytesAfterFlush() {
         client.send("SET other v"); // FLUSHALL would keep the indexes of an empty database
         client.send("FLUSHALL SYNC");
-        node.turn();
-        node.history();
+        node.runIteration();
+        node.takePropagated();
         return node.core.dataset().keyspace().memory().usedBytes();
     }
 
@@ -248,7 +248,7 @@ final class DamagedPayloadsTest {
     }
 
     private String restore(String key, byte[] value) {
-        return client.send(ascii("RESTORE"), ascii(key), ascii("0"), PayloadFooter.behind(value), ascii("REPLACE"));
+        return client.send(ascii("RESTORE"), ascii(key), ascii("0"), PayloadFooter.appendTo(value), ascii("REPLACE"));
     }
 
     private static byte[] ascii(String text) {

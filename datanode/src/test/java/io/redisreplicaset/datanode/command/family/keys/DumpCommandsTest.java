@@ -79,10 +79,10 @@ final class DumpCommandsTest {
     /// The payloads have a duplicate member, no elements, a member without a score, truncated data, or an unknown type.
     @ParameterizedTest
     @ValueSource(strings = {"020201610161", "0200", "0400", "050101", "0301016100", "0c00", "6300", "00c3"})
-    void keeps_nothing_of_what_is_no_value(String valueInHex) {
+    void an_invalid_payload_changes_nothing(String valueInHex) {
         client.send("SET k old");
         long before = node.core.dataset().keyspace().memory().usedBytes();
-        byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(valueInHex));
+        byte[] payload = PayloadFooter.appendTo(HexFormat.of().parseHex(valueInHex));
 
         assertThat(restore("new", payload)).isEqualTo("-ERR Bad data format");
         assertThat(client.send(ascii("RESTORE"), ascii("k"), ascii("0"), payload, ascii("REPLACE")))
@@ -94,19 +94,19 @@ final class DumpCommandsTest {
 
     /// RESTORE is propagated with an absolute expiry time, as in redis-server 7.0.15.
     @Test
-    void tells_replicas_the_moment_of_an_end() {
+    void propagates_an_absolute_expiry_time() {
         client.send("SET k v");
         byte[] payload = dump("k");
         String shown = new String(payload, StandardCharsets.ISO_8859_1);
         long end = node.clock.unixMillis() + 1000;
-        node.history();
+        node.takePropagated();
 
         client.send(ascii("RESTORE"), ascii("a"), ascii("1000"), payload, ascii("IDLETIME"), ascii("5"));
         client.send(ascii("RESTORE"), ascii("b"), ascii("" + end), payload, ascii("ABSTTL"));
         client.send(ascii("RESTORE"), ascii("b"), ascii("1"), payload, ascii("ABSTTL"), ascii("REPLACE"));
         client.send(ascii("RESTORE"), ascii("b"), ascii("1"), payload, ascii("ABSTTL"));
 
-        assertThat(node.history())
+        assertThat(node.takePropagated())
                 .containsExactly(
                         "RESTORE a " + end + " " + shown + " IDLETIME 5 ABSTTL",
                         "RESTORE b " + end + " " + shown + " ABSTTL",
@@ -118,7 +118,7 @@ final class DumpCommandsTest {
         // A list with one LZF-compressed element: an x, then 8,000 back-references of 264 bytes each.
         String lengths = "80%08x80%08x".formatted(2 + 3 * 8000, 1 + 264 * 8000);
         String list = "0101c3" + lengths + "0078" + "e0ff00".repeat(8000);
-        byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(list));
+        byte[] payload = PayloadFooter.appendTo(HexFormat.of().parseHex(list));
         assertThat(restore("k", payload)).isEqualTo("+OK");
         client.send("CONFIG SET proto-max-bulk-len 1mb");
 

@@ -27,7 +27,7 @@ final class LaterPayloadsTest {
     private final ClientUnderTest client = node.client();
 
     private static byte[] payload(String hex, int version) {
-        return PayloadFooter.behind(HexFormat.of().parseHex(hex), version);
+        return PayloadFooter.appendTo(HexFormat.of().parseHex(hex), version);
     }
 
     private static byte[][] restore(byte[] payload) {
@@ -50,7 +50,7 @@ final class LaterPayloadsTest {
     }
 
     @Test
-    void a_hash_of_valkey_keeps_the_times_of_its_fields() {
+    void a_valkey_hash_keeps_its_field_ttls() {
         assertThat(fromUpstream(restore(payload(HASH_OF_VALKEY, VALKEY_9)))).isNull();
 
         assertThat(client.send("HPEXPIRETIME k FIELDS 2 a b")).contains("4102444800000", "-1");

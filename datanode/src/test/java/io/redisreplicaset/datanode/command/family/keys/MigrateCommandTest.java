@@ -19,7 +19,7 @@ final class MigrateCommandTest {
     private final ClientUnderTest other = node.client();
 
     private KeyMigration transfer() {
-        return node.surroundings.transfers.getLast();
+        return node.dependencies.transfers.getLast();
     }
 
     private String request(int key) {
@@ -31,27 +31,27 @@ final class MigrateCommandTest {
         while (!transfer().isOver()) {
             transfer().answered(null);
         }
-        node.turn();
+        node.runIteration();
         return client.received();
     }
 
     @Test
     void a_key_is_deleted_here_when_the_other_server_has_it() {
         client.send("SET k v");
-        node.history();
+        node.takePropagated();
 
         assertThat(client.send("MIGRATE host 6379 k 9 500")).isEmpty();
-        node.turn();
+        node.runIteration();
         assertThat(other.send("GET k")).isEqualTo("\"v\"");
         assertThat(taken()).isEqualTo("+OK");
 
         assertThat(other.send("GET k")).isEqualTo("nil");
-        assertThat(node.history()).containsExactly("DEL k");
+        assertThat(node.takePropagated()).containsExactly("DEL k");
         assertThat(transfer().target()).isEqualTo(new KeyMigration.Target("host", 6379, 9, List.of(), 500));
     }
 
     @Test
-    void the_other_server_is_told_how_long_the_key_lives() {
+    void the_target_receives_the_ttl() {
         client.send("SET k v PX 5000");
         client.send("MIGRATE host 6379 k 0 0 REPLACE");
 
@@ -78,12 +78,12 @@ final class MigrateCommandTest {
         client.send("MIGRATE host 6379 k 0 0");
         other.send(change);
         String left = node.engine.info(List.of("keyspace"));
-        node.history();
+        node.takePropagated();
 
         assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
 
         assertThat(node.engine.info(List.of("keyspace"))).isEqualTo(left);
-        assertThat(node.history()).isEmpty();
+        assertThat(node.takePropagated()).isEmpty();
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ final class MigrateCommandTest {
             })
     void what_transactions_may_overlook_is_a_change_all_the_same(String change) {
         for (int way = 0; way < 3; way++) {
-            client.sendTogether(
+            client.sendPipeline(
                     "DEL k",
                     "XADD k 1-1 a b",
                     "XADD k 2-2 a b",
@@ -109,10 +109,10 @@ final class MigrateCommandTest {
             client.send("MIGRATE host 6379 k 0 0");
             switch (way) {
                 case 0 -> other.send(change);
-                case 1 -> other.sendTogether("MULTI", change, "EXEC");
+                case 1 -> other.sendPipeline("MULTI", change, "EXEC");
                 default -> {
                     other.send("EVAL", "return redis.call('" + change.replace(" ", "', '") + "')", "0");
-                    node.turn();
+                    node.runIteration();
                 }
             }
 
@@ -125,7 +125,7 @@ final class MigrateCommandTest {
     @ValueSource(strings = {"XACK k g 7-7", "XINFO STREAM k", "XACK l g 1-1", "XREAD STREAMS k 0"})
     void a_command_that_changes_nothing_of_a_key_lets_it_move(String command) {
         for (String key : new String[] {"k", "l"}) {
-            client.sendTogether(
+            client.sendPipeline(
                     "XADD " + key + " 1-1 a b",
                     "XGROUP CREATE " + key + " g 0",
                     "XREADGROUP GROUP g c STREAMS " + key + " >");
@@ -137,10 +137,10 @@ final class MigrateCommandTest {
     }
 
     @Test
-    void a_key_whose_time_ends_on_both_sides_has_moved() {
+    void a_key_that_expires_on_both_sides_counts_as_migrated() {
         client.send("SET k v PX 50");
         client.send("MIGRATE host 6379 k 0 0");
-        node.pass(60);
+        node.advanceTime(60);
 
         assertThat(taken()).isEqualTo("+OK");
     }
@@ -148,7 +148,7 @@ final class MigrateCommandTest {
     @Test
     void only_keys_that_were_taken_are_deleted() {
         client.send("MSET a 1 b 2 c 3 d 4");
-        node.history();
+        node.takePropagated();
         client.send("MIGRATE", "host", "6379", "", "0", "0", "KEYS", "a", "none", "b", "c", "d");
         assertThat(transfer().size()).isEqualTo(4);
 
@@ -156,22 +156,22 @@ final class MigrateCommandTest {
         transfer().answered("BUSYKEY Target key name already exists.");
         transfer().answered(null);
         transfer().failed(KeyMigration.Failure.READING);
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received())
                 .isEqualTo("-ERR Target instance replied with error: BUSYKEY Target key name already exists.");
         assertThat(other.send("EXISTS a b c d")).isEqualTo(":2");
-        assertThat(node.history()).containsExactly("DEL a c");
+        assertThat(node.takePropagated()).containsExactly("DEL a c");
     }
 
     @Test
     void a_key_that_is_named_twice_is_deleted_once() {
         client.send("SET k v");
-        node.history();
+        node.takePropagated();
         client.send("MIGRATE", "host", "6379", "", "0", "0", "REPLACE", "KEYS", "k", "k");
 
         assertThat(taken()).isEqualTo("+OK");
-        assertThat(node.history()).containsExactly("DEL k");
+        assertThat(node.takePropagated()).containsExactly("DEL k");
     }
 
     @ParameterizedTest
@@ -180,24 +180,24 @@ final class MigrateCommandTest {
         "WRITING, -IOERR error or timeout writing to target instance",
         "READING, -IOERR error or timeout reading to target instance"
     })
-    void says_where_it_broke_off(KeyMigration.Failure failure, String error) {
+    void reports_which_phase_failed(KeyMigration.Failure failure, String error) {
         client.send("SET k v");
         client.send("MIGRATE host 6379 k 0 0");
 
         transfer().failed(failure);
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo(error);
         assertThat(other.send("EXISTS k")).isEqualTo(":1");
     }
 
     @Test
-    void a_server_that_wants_nothing_from_us_gets_no_key() {
+    void the_key_stays_when_the_target_rejects_authentication() {
         client.send("SET k v");
         client.send("MIGRATE host 6379 k 0 0 AUTH2 user secret");
 
         transfer().refused("WRONGPASS no");
-        node.turn();
+        node.runIteration();
 
         assertThat(client.received()).isEqualTo("-ERR Target instance replied with error: WRONGPASS no");
         assertThat(other.send("EXISTS k")).isEqualTo(":1");
@@ -210,12 +210,12 @@ final class MigrateCommandTest {
         other.send("CLIENT PAUSE 1000 WRITE");
         assertThat(taken()).isEmpty();
         assertThat(other.send("EXISTS a")).isEqualTo(":1");
-        node.pass(1001);
+        node.advanceTime(1001);
         assertThat(client.received()).isEqualTo("+OK");
         assertThat(other.send("EXISTS a")).isEqualTo(":0");
 
         client.send("MIGRATE host 6379 b 0 0");
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         assertThat(taken()).startsWith("-READONLY");
         assertThat(other.send("EXISTS b")).isEqualTo(":1");
     }
@@ -232,7 +232,7 @@ final class MigrateCommandTest {
         assertThat(transfer().hasEnded()).isTrue();
         assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
         transfer().answered(null);
-        node.turn();
+        node.runIteration();
         assertThat(other.send("EXISTS k")).isEqualTo(":1");
     }
 
@@ -259,9 +259,9 @@ final class MigrateCommandTest {
                 .startsWith("[-ERR MIGRATE has to wait for another server")
                 .endsWith(", +NOKEY]");
         client.send("EVAL", "return redis.call('MIGRATE', 'host', '6379', 'k', '0', '0')", "0");
-        node.turn();
+        node.runIteration();
         assertThat(client.received()).startsWith("-ERR MIGRATE has to wait for another server");
-        assertThat(node.surroundings.transfers).isEmpty();
+        assertThat(node.dependencies.transfers).isEmpty();
     }
 
     @ParameterizedTest
@@ -279,11 +279,11 @@ final class MigrateCommandTest {
         client.send("SET k v");
 
         assertThat(client.send(request)).isEqualTo(answer);
-        assertThat(node.surroundings.transfers).isEmpty();
+        assertThat(node.dependencies.transfers).isEmpty();
     }
 
     @Test
-    void passwords_are_shown_to_nobody_and_the_request_once() {
+    void the_request_is_logged_once_with_passwords_redacted() {
         client.send("CONFIG SET slowlog-log-slower-than 0");
         other.send("MONITOR");
         client.send("SET k v");

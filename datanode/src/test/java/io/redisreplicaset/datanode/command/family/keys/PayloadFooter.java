@@ -10,11 +10,11 @@ final class PayloadFooter {
 
     private PayloadFooter() {}
 
-    static byte[] behind(byte[] value) {
-        return behind(value, VERSION);
+    static byte[] appendTo(byte[] value) {
+        return appendTo(value, VERSION);
     }
 
-    static byte[] behind(byte[] value, int version) {
+    static byte[] appendTo(byte[] value, int version) {
         ByteBuffer payload = ByteBuffer.allocate(value.length + 10).order(ByteOrder.LITTLE_ENDIAN);
         payload.put(value).putShort((short) version);
         long checksum = 0;

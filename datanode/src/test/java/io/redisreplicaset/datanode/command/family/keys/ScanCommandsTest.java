@@ -73,7 +73,7 @@ final class ScanCommandsTest {
     void scan_does_not_show_a_key_that_expired() {
         add(10, "stays");
         client.send("SET goes v PX 100");
-        node.surroundings.isReplica = true;
+        node.dependencies.isReplica = true;
         node.clock.advanceMillis(101);
 
         assertThat(scan("", 10)).hasSize(10).doesNotContain("goes");
@@ -130,7 +130,7 @@ final class ScanCommandsTest {
     }
 
     @Test
-    void walks_stay_within_their_database() {
+    void scans_stay_within_their_database() {
         add(5, "zero");
         client.send("SELECT 1");
         add(3, "one");

@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class HelpTextTest {
     /// Commands that are skipped: there is no cluster mode, and REPLICASET has its own help.
-    private static final List<String> WITHOUT = List.of("cluster", "replicaset");
+    private static final List<String> SKIPPED = List.of("cluster", "replicaset");
 
     /// Unsupported subcommands. MODULE HELP says so in one line and does not list them.
     private static final List<String> REFUSED = List.of("module|load", "module|loadex", "module|unload");
 
     static Stream<CommandSpec> commandsWithHelp() {
         return EngineUnderTest.everyCommand().all().stream()
-                .filter(spec -> spec.subcommand("help") != null && !WITHOUT.contains(spec.name()));
+                .filter(spec -> spec.subcommand("help") != null && !SKIPPED.contains(spec.name()));
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ final class SortedSetRangesTest {
                 "ZRANGESTORE z z (70 [20 BYLEX REV LIMIT 1 9",
                 "ZRANGESTORE z z [99 + BYLEX LIMIT 200 1"
             })
-    void a_replica_that_keeps_the_set_in_a_row_does_what_the_master_did_in_its_tree(String request) {
+    void a_replica_with_a_listpack_gets_the_same_result_as_a_master_with_a_tree(String request) {
         EngineUnderTest master = new EngineUnderTest("zset-max-listpack-entries 0");
         ClientUnderTest client = master.client();
         for (int score = 0; score < 100; score++) {
@@ -28,7 +28,7 @@ final class SortedSetRangesTest {
         assertThat(client.send(request)).startsWith(":");
 
         EngineUnderTest replica = new EngineUnderTest();
-        master.sendHistoryTo(replica);
+        master.replicateTo(replica);
         assertThat(replica.digest()).isEqualTo(master.digest());
     }
 }

@@ -56,7 +56,7 @@ final class LongestCommonSubsequenceTest {
     }
 
     @Test
-    void its_pieces_are_told_from_the_end() {
+    void matches_are_reported_from_last_to_first() {
         List<String> pieces = new ArrayList<>();
         new LongestCommonSubsequence(Ascii.bytes("ohmytext"), Ascii.bytes("mynewtext"))
                 .forEachMatch((inFirst, inSecond, length) -> pieces.add(inFirst + " " + inSecond + " " + length));

@@ -1,0 +1,142 @@
+package io.redisreplicaset.datanode.membership;
+
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.SET;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.THREE_VOTERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.membership.Effect.SaveSnapshot;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Tests the status and recovery of a node that can no longer trust its data, or has discarded it to free memory.
+final class DiscardedHistoryTest {
+    private static final ReplicationId REPLID = new ReplicationId("d".repeat(40));
+    private static final HistoryMarker THIRD = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
+
+    private static NodeUnderTest replicaAt(long offset) {
+        NodeUnderTest replica = NodeUnderTest.quorum().withTwoPeers().asReplicaIn(3);
+        replica.execute(replica.node.replica().markerApplied(THIRD, 100));
+        replica.execute(replica.node.replica().applied(offset));
+        replica.effects.clear();
+        return replica;
+    }
+
+    private static NodeUnderTest withoutHistory() {
+        NodeUnderTest replica = replicaAt(150);
+        replica.execute(replica.node.replica().historyDiscarded(replica.now));
+        return replica;
+    }
+
+    @Test
+    void it_reports_that_it_holds_nothing_and_acks_nothing() {
+        NodeUnderTest node = withoutHistory();
+
+        assertThat(node.status().intact()).isFalse();
+        assertThat(node.status().historyEpoch()).isZero();
+        assertThat(node.status().offset()).isZero();
+        assertThat(node.node.replica().ack()).isEmpty();
+        assertThat(node.node.marker()).isEmpty();
+    }
+
+    @Test
+    void its_upstream_need_not_spare_what_is_left_of_its_data() {
+        assertThat(replicaAt(150).node.replica().hello(true).holdsData()).isTrue();
+        assertThat(withoutHistory().node.replica().hello(true).holdsData()).isFalse();
+    }
+
+    @Test
+    void no_clean_stop_vouches_for_it_or_replaces_what_is_on_disk() {
+        NodeUnderTest node = withoutHistory();
+
+        node.execute(node.node.stop(REPLID));
+
+        assertThat(node.kindsOfEffects()).doesNotContain(SaveSnapshot.class);
+        assertThat(node.disk.orElseThrow().cleanShutdown()).isEmpty();
+        LoadedHistory loaded = new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), 150, false);
+        assertThat(NodeUnderTest.restarted(node.disk, loaded).status().intact()).isFalse();
+    }
+
+    @Test
+    void a_full_sync_makes_it_intact_only_at_an_offset_that_the_master_reported_since() {
+        NodeUnderTest node = withoutHistory();
+
+        node.execute(node.node.replica().applied(140));
+        node.execute(node.node.replica().markerApplied(THIRD, 140));
+        assertThat(node.status().intact())
+                .as("nobody has told how much it may have acked")
+                .isFalse();
+
+        node.receiveMasterHeartbeat(3, 160);
+        assertThat(node.status().intact()).isFalse();
+        node.execute(node.node.replica().applied(160));
+        assertThat(node.status().intact()).isTrue();
+    }
+
+    /// While the heartbeat was in flight, this node acked a higher offset than the master's reply reports.
+    @Test
+    void a_heartbeat_sent_before_the_discard_proves_nothing() {
+        NodeUnderTest node = replicaAt(150);
+        long asked = node.now;
+        node.now += NodeUnderTest.SECOND;
+        node.execute(node.node.replica().historyDiscarded(node.now));
+
+        node.execute(node.node.heartbeatAnswered(
+                "cache-1", asked, new HeartbeatAnswer(NodeUnderTest.ONE, "cache-1", 3, "master", 3, 120), node.now));
+        node.execute(node.node.replica().applied(140));
+        node.execute(node.node.replica().markerApplied(THIRD, 140));
+
+        assertThat(node.status().intact()).isFalse();
+    }
+
+    @Test
+    void a_node_that_never_held_anything_has_nothing_to_give_up() {
+        NodeUnderTest learner = NodeUnderTest.quorum().asReplicaIn(3);
+
+        assertThat(learner.node.replica().historyDiscarded(learner.now)).isEmpty();
+        assertThat(learner.status().intact()).isTrue();
+    }
+
+    @Test
+    void only_an_intact_voter_must_keep_its_data_until_a_full_sync_completes() {
+        NodeUnderTest voter = replicaAt(150);
+        assertThat(voter.node.replica().mustKeepData()).isTrue();
+        assertThat(withoutHistory().node.replica().mustKeepData()).isFalse();
+        assertThat(NodeUnderTest.quorum().asReplicaIn(3).node.replica().mustKeepData())
+                .isFalse();
+
+        HistoryMarker withoutIt = new HistoryMarker(SET, 4, List.of(NodeUnderTest.ONE, NodeUnderTest.TWO), 2, 1);
+        voter.execute(voter.node.replica().markerApplied(withoutIt, 200));
+        assertThat(voter.node.replica().mustKeepData()).isFalse();
+    }
+
+    @Test
+    void a_marker_that_can_not_continue_the_history_is_refused_before_it_counts() {
+        NodeUnderTest replica = replicaAt(150);
+
+        replica.node.replica().requireContinuedBy(THIRD);
+        assertThatThrownBy(
+                        () -> replica.node.replica().requireContinuedBy(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1)))
+                .hasMessageContaining("expected an epoch of at least 3, got 2");
+        assertThatThrownBy(() ->
+                        replica.node.replica().requireContinuedBy(new HistoryMarker("other", 4, THREE_VOTERS, 2, 1)))
+                .hasMessageContaining("setId of the marker");
+        assertThat(replica.status().historyEpoch()).isEqualTo(3);
+    }
+
+    @Test
+    void a_voter_that_refused_a_command_is_not_intact_but_keeps_and_reports_what_it_holds() {
+        NodeUnderTest node = replicaAt(150);
+
+        node.execute(node.node.replica().commandRefused(node.now));
+        node.receiveMasterHeartbeat(3, 160);
+
+        assertThat(node.status().intact()).isFalse();
+        assertThat(node.status().offset()).isEqualTo(150);
+        assertThat(node.node.replica().mustKeepData()).isTrue();
+        assertThat(node.node.replica().mayReplaceDataBy(Optional.of(THIRD), 149))
+                .isFalse();
+    }
+}

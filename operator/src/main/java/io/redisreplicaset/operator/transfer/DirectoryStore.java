@@ -1,0 +1,90 @@
+package io.redisreplicaset.operator.transfer;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/// A backup store in a directory on a mounted volume.
+record DirectoryStore(Path root) implements Store {
+    private static final int BLOCK_BYTES = 256 * 1024;
+
+    @Override
+    public void write(String path, InputStream content, long bytes) throws IOException {
+        Path file = file(path);
+        Files.createDirectories(file.getParent());
+        try {
+            long copied = writeDurably(partial(file), content, bytes);
+            if (copied < bytes) {
+                throw new EOFException("the snapshot was truncated after " + copied + " of " + bytes + " bytes");
+            }
+            // Without REPLACE_EXISTING, the move fails if the target exists.
+            Files.move(partial(file), file);
+        } finally {
+            Files.deleteIfExists(partial(file));
+        }
+        for (Path directory = file.getParent();
+                directory != null && directory.startsWith(root);
+                directory = directory.getParent()) {
+            fsyncDirectory(directory);
+        }
+    }
+
+    /// @return the number of bytes written
+    static long writeDurably(Path file, InputStream content, long maxBytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            OutputStream out = Channels.newOutputStream(channel);
+            byte[] block = new byte[BLOCK_BYTES];
+            long copied = 0;
+            int read;
+            while ((read = content.readNBytes(block, 0, (int) Math.min(block.length, maxBytes - copied))) > 0) {
+                out.write(block, 0, read);
+                copied += read;
+            }
+            channel.force(true);
+            return copied;
+        }
+    }
+
+    /// Fsyncs a directory, so that its new entries survive a power failure.
+    static void fsyncDirectory(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public Optional<InputStream> read(String path) throws IOException {
+        try {
+            return Optional.of(Files.newInputStream(file(path)));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void remove(String path) throws IOException {
+        Files.deleteIfExists(file(path));
+        Files.deleteIfExists(partial(file(path)));
+    }
+
+    private Path file(String path) throws IOException {
+        Path file = root.resolve(path).normalize();
+        if (!file.startsWith(root)) {
+            throw new IOException("path: wanted one inside of " + root + ", got " + path);
+        }
+        return file;
+    }
+
+    private static Path partial(Path file) {
+        return file.resolveSibling(file.getFileName() + ".partial");
+    }
+}

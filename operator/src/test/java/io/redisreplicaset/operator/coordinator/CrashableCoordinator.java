@@ -1,0 +1,151 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.resource.ViewFixture;
+import io.redisreplicaset.operator.topology.model.FailoverTimeline;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/// One coordinator of a [RealSet], with its own thread and clock. A test can make it crash at a chosen point.
+final class CrashableCoordinator extends FakeRuntime {
+    private final RealSet set;
+    private final MonotonicClock clock = new MonotonicClock();
+    private final Semaphore wakes = new Semaphore(0);
+    private final SetCoordinator coordinator;
+    private final Thread thread;
+    private volatile boolean isDead;
+    private final AtomicInteger savesToLive = new AtomicInteger(Integer.MAX_VALUE);
+    private volatile boolean diesBeforeItSaves;
+    final List<FailoverTimeline> timelines = new CopyOnWriteArrayList<>();
+
+    /// Runs on the coordinator's thread after each stored record; while it blocks, the coordinator is stalled.
+    volatile Consumer<SetRecord> afterSave = _ -> {};
+
+    CrashableCoordinator(String id, RealSet set) {
+        this.set = set;
+        this.intent = shortDetectionIntent();
+        this.coordinator = new SetCoordinator(id, this, clock, wakes::release);
+        this.thread = Thread.ofPlatform().daemon().name(id).unstarted(this::run);
+    }
+
+    private static SetIntent shortDetectionIntent() {
+        SetIntent usual = ViewFixture.intent(3);
+        return new SetIntent(
+                usual.setName(),
+                usual.replicas(),
+                Durability.ASYNC,
+                usual.writeQuorum(),
+                usual.topology(),
+                Duration.ofMillis(600),
+                usual.busyTimeout(),
+                usual.disks(),
+                true,
+                usual.revision(),
+                usual.switchoverTo(),
+                usual.allowDataLoss(),
+                false,
+                MaintenanceIntent.DEFAULT,
+                false);
+    }
+
+    CrashableCoordinator start() {
+        thread.start();
+        return this;
+    }
+
+    private void run() {
+        try {
+            while (!isDead) {
+                long millis = Math.clamp(
+                        Duration.between(clock.instant(), coordinator.reconcile())
+                                .toMillis(),
+                        1,
+                        100);
+                boolean _ = wakes.tryAcquire(millis, TimeUnit.MILLISECONDS);
+                wakes.drainPermits();
+            }
+        } catch (InterruptedException | Death ended) {
+            // The thread ends, which simulates a crash of the coordinator's process.
+        }
+    }
+
+    /// Makes the coordinator crash at the given save of the record, counted from now.
+    ///
+    /// @param beforeTheLast whether it crashes before that save reaches the store
+    void dieAtSave(int number, boolean beforeTheLast) {
+        diesBeforeItSaves = beforeTheLast;
+        savesToLive.set(number);
+    }
+
+    /// Stops the coordinator immediately, as a crash would.
+    void die() throws InterruptedException {
+        isDead = true;
+        coordinator.close();
+        thread.interrupt();
+        thread.join();
+    }
+
+    void awaitDeath() throws InterruptedException {
+        thread.join();
+    }
+
+    @Override
+    public SetRecord record() {
+        return set.store.record();
+    }
+
+    @Override
+    public Optional<SetRecord> save(String expectedVersion, SetRecord record, FailoverStep step) {
+        boolean isLast = savesToLive.decrementAndGet() == 0;
+        if (isLast && diesBeforeItSaves) {
+            endHere();
+        }
+        Optional<SetRecord> saved = set.store.save(expectedVersion, record);
+        if (isLast) {
+            endHere();
+        }
+        saved.ifPresent(afterSave);
+        return saved;
+    }
+
+    @Override
+    public void recordTimeline(FailoverTimeline timeline) {
+        timelines.add(timeline);
+    }
+
+    private void endHere() {
+        isDead = true;
+        coordinator.close();
+        throw new Death();
+    }
+
+    @Override
+    public List<RuntimeNode> nodes() {
+        return set.runtimeNodes();
+    }
+
+    @Override
+    public void label(String node, NodeRole role) {
+        set.label(node, role);
+    }
+
+    @Override
+    public String setId() {
+        return RealSet.ID;
+    }
+
+    private static final class Death extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+}

@@ -1,0 +1,133 @@
+package io.redisreplicaset.operator.sim;
+
+import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// An oracle for whether ideal coordinators could recover the set. Unlike a real coordinator, it inspects all processes
+/// at once.
+final class RecoveryOracle {
+    private final Sim sim;
+    private final SetRecord record;
+    private final Map<String, MembershipStatus> byDisk = new HashMap<>();
+
+    RecoveryOracle(Sim sim) {
+        this.sim = sim;
+        this.record = sim.store().record();
+        for (Pod pod : sim.cluster().pods()) {
+            pod.process().ifPresent(process -> {
+                MembershipStatus status = process.membership().status(process.now());
+                byDisk.put(status.nodeId(), status);
+            });
+        }
+    }
+
+    /// The number of desired data nodes that are unavailable or are not yet intact voters.
+    long failedNodes() {
+        return sim.intent().names().stream()
+                .filter(name -> sim.cluster()
+                        .process(name)
+                        .filter(process -> !process.pod().isFrozen()
+                                && !process.mainThread().isOccupied())
+                        .map(process -> byDisk.get(process.membership().nodeId()))
+                        .filter(status -> status.intact() && record.config().contains(status.nodeId()))
+                        .isEmpty())
+                .count();
+    }
+
+    /// The number of node failures with which writes and elections still succeed.
+    int toleratedFailures() {
+        if (!record.isInitialized()) {
+            return 0;
+        }
+        int toleratedFailures = Integer.MAX_VALUE;
+        for (VoterGroup group : record.groups()) {
+            int forWrites = group.size() - group.writeQuorum();
+            int forElections = group.writeQuorum() - 1;
+            toleratedFailures = Math.min(toleratedFailures, Math.min(forWrites, forElections));
+        }
+        return sim.settings().holdsReplies() ? toleratedFailures : (sim.intent().replicas() - 1) / 2;
+    }
+
+    /// Whether a master is serving or an election could be won now. If so, the set must recover by itself.
+    boolean isRecoverable() {
+        if (!record.isInitialized()) {
+            return canBegin();
+        }
+        if (byDisk.values().stream().anyMatch(this::isForeign)) {
+            return false;
+        }
+        if (unbrokenMaster().isPresent() || allDisksOfACacheAreGone()) {
+            return true;
+        }
+        boolean anyHistory = record.groups().stream()
+                .flatMap(group -> group.voters().stream())
+                .map(voter -> byDisk.get(voter.nodeId()))
+                .anyMatch(status -> status != null && status.rootEpoch() > 0);
+        return anyHistory && record.groups().stream().allMatch(this::canElect);
+    }
+
+    /// Whether bootstrap is possible: no node holds data, or all voters of the latest marker are running and intact.
+    private boolean canBegin() {
+        Set<Long> roots = byDisk.values().stream()
+                .map(MembershipStatus::rootEpoch)
+                .filter(root -> root > 0)
+                .collect(Collectors.toSet());
+        return byDisk.values().stream()
+                .max(Comparator.comparingLong(MembershipStatus::historyEpoch))
+                .filter(latest -> latest.historyEpoch() > 0)
+                .map(latest -> roots.size() == 1
+                        && latest.voters().stream()
+                                .allMatch(id ->
+                                        byDisk.containsKey(id) && byDisk.get(id).intact()))
+                .orElseGet(() -> byDisk.values().stream()
+                        .allMatch(status -> status.intact() || status.promisedEpoch() <= record.epoch()));
+    }
+
+    private boolean allDisksOfACacheAreGone() {
+        return sim.intent().isCache()
+                && sim.cluster().pods().stream()
+                        .noneMatch(pod -> record.isVoter(pod.disk().nodeId()));
+    }
+
+    private boolean canElect(VoterGroup group) {
+        List<MembershipStatus> there = group.voters().stream()
+                .flatMap(voter -> Optional.ofNullable(byDisk.get(voter.nodeId())).stream())
+                .toList();
+        long intact = there.stream().filter(MembershipStatus::intact).count();
+        if (sim.settings().holdsReplies()) {
+            return intact >= group.electionQuorum();
+        }
+        int needed = group.size() <= 2 ? 1 : group.majority();
+        return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));
+    }
+
+    /// Whether the voter is running, or a node with another disk runs under its name.
+    private boolean isAccountedFor(Voter voter) {
+        return byDisk.containsKey(voter.nodeId())
+                || sim.cluster().process(voter.name()).isPresent();
+    }
+
+    /// Whether the node holds data of another lineage, which only the user may discard.
+    private boolean isForeign(MembershipStatus status) {
+        return status.rootEpoch() > 0 && status.rootEpoch() != record.rootEpoch();
+    }
+
+    Optional<MembershipStatus> unbrokenMaster() {
+        long latest = record.targetedEpoch();
+        return byDisk.values().stream()
+                .filter(status -> latest > 0 && status.epoch() == latest)
+                .filter(status -> status.role() == Role.MASTER || status.role() == Role.FENCED)
+                .filter(status -> record.isVoter(status.nodeId()))
+                .findFirst();
+    }
+}
