@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode;
+import java.util.List;
+import io.redisreplicaset.datanode.engine.EngineCore;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -123,28 +125,32 @@ final class ArchitectureTest {
             row("engine"),
             row("engine.snapshot", "engine"),
             row("engine.aof", "engine", "engine.snapshot"),
-            row("engine.replicas", "engine", "engine.snapshot"),
-            row("engine.upstream", "engine", "engine.snapshot"),
-            row("engine.source", "engine", "engine.snapshot", "engine.upstream"),
+            row("engine.master", "engine", "engine.snapshot"),
+            row("engine.replica", "engine", "engine.snapshot"),
+            row("engine.source", "engine", "engine.snapshot", "engine.replica"),
             row("engine.shutdown", "engine", "engine.snapshot"),
             row(
                     "engine.replication",
                     "engine",
                     "engine.snapshot",
-                    "engine.replicas",
+                    "engine.master",
                     "engine.source",
-                    "engine.upstream",
+                    "engine.replica",
                     "engine.shutdown"),
             row(
                     "engine.member",
                     "engine",
                     "engine.snapshot",
                     "engine.source",
-                    "engine.upstream",
+                    "engine.replica",
                     "engine.shutdown",
                     "engine.replication")));
 
-    private static final String[] PURE = {
+    /// The subpackages of the large packages, lowest first; "" is the package itself. Each may import only those
+/// before it.
+private static final Map<String, List<String>> LAYERS = Map.of("command", List.of("stats", "spec", "client", "notify", "", "family"), "engine", List.of("port", "propagation", "limits", "state", "info", "expiry", "dispatch", "clients", "", "snapshot", "aof", "master", "replica", "source", "shutdown", "replication", "member"), "transport", List.of("", "link", "client"), "server", List.of("process", "files", "member", "admin", "sentinel", ""));
+
+private static final String[] PURE = {
         "text",
         "config",
         "resp",
@@ -209,6 +215,17 @@ final class ArchitectureTest {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(OURS);
     }
 
+@Test void subpackages_import_only_lower_layers() {
+for (JavaClass from : OURS) { String top = topPackage(from.getPackageName());
+if (LAYERS.containsKey(top)) { assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
+assertThat(from.getDirectDependenciesFromSelf()).filteredOn(use -> topPackage(use.getTargetClass().getPackageName()).equals(top)).allMatch(use -> layer(use.getTargetClass()) <= layer(from)); } } }
+
+private static int layer(JavaClass type) { String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
+return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : ""); }
+
+@Test void only_wiring_classes_see_all_of_the_engines_state() {
+assertThat(OURS.get(EngineCore.class).getDirectDependenciesToSelf()).extracting(use -> use.getOriginClass().getSimpleName()).containsOnly("DataNode", "Membership", "Engine", "EngineServerContext", "ConfigChanges", "Replication", "ReplicaSetMember"); }
+
     @Test
     void pure_packages_touch_no_sockets_files_threads_clocks_or_loggers() {
         for (String pure : PURE) {
@@ -247,7 +264,7 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Files.class, FileChannel.class, File.class)
-                .because("all clients wait while the owner waits for a disk")
+                .because("all clients wait while the main thread waits for a disk")
                 .check(OURS);
     }
 
@@ -300,9 +317,8 @@ final class ArchitectureTest {
         return dot < 0 ? rest : rest.substring(0, dot);
     }
 
-    private static String enginePackage(String name) {
-        return topPackage(name).equals("engine") ? name.substring(ROOT.length() + 1) : "";
-    }
+/// The row of an engine feature, or "engine" for the packages that all features may use.
+private static String enginePackage(String name) { if (!topPackage(name).equals("engine")) { return ""; } String row = name.substring(ROOT.length() + 1); return ENGINE_MAY_IMPORT.containsKey(row) ? row : "engine"; }
 
     private static final class NullMarkedPackage extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
         NullMarkedPackage() {

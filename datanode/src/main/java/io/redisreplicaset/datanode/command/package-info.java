@@ -1,9 +1,9 @@
 /// The command framework: command metadata ([io.redisreplicaset.datanode.command.spec.CommandSpec]), the command table,
 /// the execution context ([io.redisreplicaset.datanode.command.Invocation]), and interfaces to the rest of the server.
 ///
-/// Each command family is a subpackage. Families do not depend on each other, and `all` lists them. Commands run on the
-/// main thread and never block it. They write their reply, change the keyspace and record their changes; the engine
-/// decides what is propagated and when the reply is sent.
+/// Each command family is a subpackage of `family`, and no family depends on another. Commands run on the main thread
+/// and never block it. They write their reply, change the keyspace and record their changes; the engine decides what is
+/// propagated and when the reply is sent. The other subpackages are the model, which knows nothing of this package.
 ///
 /// ```
 ///   request -> CommandTable.find -> engine checks -> CommandHandler.run(Invocation) -> reply and recorded changes
@@ -20,8 +20,8 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [Command] | an entry of the command table |
-/// | [CommandHandler] | its implementation |
-/// | [CommandBuilder] | declares the metadata |
+/// | [CommandHandler] | a command's implementation |
+/// | [CommandBuilder] | declares a command |
 /// | [CommandTable] | looks up commands by name |
 /// | [Invocation] | one execution: its request, reply and database |
 /// | [Rewrite] | a command that is propagated instead of the request |

@@ -10,13 +10,14 @@
 /// goes through interfaces that the server supplies. One event-loop iteration runs the requests of all ready
 /// connections, then [Engine#endOfIteration].
 ///
-/// Larger features have subpackages. Each may depend only on those listed below it:
+/// This package wires the subpackages of the first table, each of which may use those above it. Larger features are
+/// built on [Engine], and each may depend only on those listed below it:
 ///
 /// ```
 ///   member                            replica set membership
 ///   replication                       combines the master side and the replica side
 ///   source                            replication from an external server
-///   upstream, replicas, shutdown      the replica side; the master side; graceful shutdown
+///   replica, master, shutdown         the replica side; the master side; graceful shutdown
 ///   aof                               the append-only file
 ///   snapshot                          saving and loading RDB snapshots
 ///   engine                            the event-loop iteration

@@ -19,7 +19,7 @@
 /// | `HandshakeQueue`, `TlsInputBudget` | handshake admission; the memory budget for incomplete TLS records |
 /// | [TlsInboundThrottle], [TlsSessionHandler] | the socket side of Netty's TLS handler; its session side |
 /// | [PacedWrites] | sends large values one window at a time |
-/// | [QueryBufferPool] | reuse of its array |
+/// | [QueryBufferPool] | reuses the arrays of query buffers |
 /// | [ReplyBatch] | flushes the small replies of an event-loop iteration together |
 /// | [ReadSwitch] | pauses and resumes reading from a connection |
 /// | [SharedReadBuffer] | one read buffer for all connections of a loop |

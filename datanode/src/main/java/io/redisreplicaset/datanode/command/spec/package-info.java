@@ -3,7 +3,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [CommandSpec] | a command's metadata |
-/// | [CommandGroup] | the command group, which starts a declaration |
+/// | [CommandGroup] | the groups of COMMAND DOCS |
 /// | [CommandFlag], [KeySpec] | flags for the engine's checks; the positions of key arguments |
 /// | [KeyUse] | how a command accesses a key |
 /// | [CommandDocs], [Argument], `ArgumentParser` | COMMAND DOCS data; one argument; parses the argument notation |

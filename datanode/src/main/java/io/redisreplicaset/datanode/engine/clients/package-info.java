@@ -3,7 +3,7 @@
 /// | file | responsibility |
 /// |---|---|
 /// | [ConnectionLimit] | `maxclients`, and the slots reserved for internal connections |
-/// | [ParkedClients] | pauses, their reasons, and postponed requests |
+/// | [ParkedClients] | clients whose request is postponed |
 /// | `AckWaits` | clients in WAIT and WAITAOF, sorted so that an iteration checks few of them |
 /// | [BlockedClients] | clients blocked on keys |
 /// | [UnblockedClients] | unblocked clients whose further requests must be resumed |

@@ -9,10 +9,10 @@
 /// | [CommandFailures] | handles rejected and failed commands |
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
 /// | [PipelinePrefetcher] | prefetches the keys of pipelined requests |
-/// | [Admission] | decide whether the server's state allows a command |
+/// | [Admission] | decides whether the server's state allows a command |
 /// | [ScriptWatch] | supervises a long script |
 /// | `ScriptQuarantine` | rejects a repeat of a call that was killed for running too long |
-/// | [Scripts], `ScriptRun` | Lua scripts, their command calls and their memory |
+/// | [Scripts], `ScriptRun` | runs Lua scripts; one script's command calls |
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
 /// | [Monitors] | MONITOR |
 /// | [CommandTimeLimit] | kills a slow command before it causes a failover |

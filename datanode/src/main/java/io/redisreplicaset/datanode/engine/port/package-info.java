@@ -6,16 +6,16 @@
 /// | [EnginePorts] | the components that the server supplies to the engine |
 /// | [EventLoopTask] | a component with periodic and end-of-iteration work |
 /// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | interfaces to time, the log and the process |
-/// | [ServerState], [DataGate] | decide whether the server's state allows a command |
+/// | [ServerState], [DataGate] | the server's role and state; whether a member may serve data |
 /// | [BusyLimits] | when a script is killed |
-/// | [ScriptMember] | the membership state needed for that |
-/// | [WritePauseReason] | pauses, their reasons, and postponed requests |
+/// | [ScriptMember] | the membership state that decides whether a script is killed |
+/// | [WritePauseReason] | why the server pauses writes |
 /// | [ReplicationPosition] | a position in the stream |
 /// | [SetMembership] | replication's interface to replica set membership |
 /// | [UnappliedCommand] | a replicated command that failed on this node |
-/// | [ProcessMemory] | its memory outside the store |
+/// | [ProcessMemory] | the process's memory outside the store |
 /// | [Certificates] | the reported TLS fingerprints and expiry time |
-/// | [InfoSource] | contributors of fields |
+/// | [InfoSource] | a contributor of INFO fields |
 /// | `InfoLines` | the lines of one INFO section |
 @NullMarked
 package io.redisreplicaset.datanode.engine.port;

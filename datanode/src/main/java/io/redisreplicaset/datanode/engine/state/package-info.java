@@ -7,7 +7,7 @@
 /// | [ClientState] | all clients, with their subscriptions, watched keys and ACL users |
 /// | [BusyClock] | how long the main thread has been busy |
 /// | [Functions] | stores the function libraries |
-/// | [PauseGate] | pauses, their reasons, and postponed requests |
+/// | [PauseGate] | CLIENT PAUSE and the server's own write pauses |
 /// | [RuntimeState], [RuntimeStateReplicator] | `notify-keyspace-events` and loaded scripts; their replication |
 /// | [LoadProgress] | the progress of an RDB load |
 @NullMarked

@@ -2,7 +2,7 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | `IoThreadBridge` | forwards their events |
+/// | `IoThreadBridge` | forwards the events of an I/O thread to the main thread |
 /// | `StandbyLoop`, `ControlConnection` | the loop that answers while the main thread is busy; a connection on it |
 /// | [ConnectionSorter], `HeldInput` | moves a new connection to its loop; input that waits for a session |
 /// | [Listeners], `ProtectedMode` | the listening sockets; `protected-mode` |

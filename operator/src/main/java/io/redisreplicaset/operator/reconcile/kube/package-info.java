@@ -4,7 +4,7 @@
 /// |---|---|
 /// | [BackgroundApiWrite], [BackgroundApiWrites] | API writes that must not delay a failover; those of one set |
 /// | [Obstacles] | the operations that currently fail or hang for one set |
-/// | [Warnings] | the warning Events that explain it |
+/// | [Warnings] | the warning Events that explain a stuck pod |
 /// | [ReconcilePredicate] | which changes to a set trigger a reconcile |
 /// | [OperatorEnvironment] | the Kubernetes client, Event recorder, metrics and clocks |
 /// | [ApiErrors], [OwnerChecks] | interprets API errors; checks that a set owns an object |

@@ -2,7 +2,7 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [SetHosts] | those of one set |
+/// | [SetHosts] | the Kubernetes nodes of one set |
 /// | [PlacementReconciler] | replaces members on lost Kubernetes nodes, and spreads co-located members |
 /// | [PodMembers], `NodeConstraints` | where a member runs; where else it could run |
 @NullMarked

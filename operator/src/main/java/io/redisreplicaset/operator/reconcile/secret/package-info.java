@@ -2,7 +2,7 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [CredentialPrefetch] | reads the Secrets for that |
+/// | [CredentialPrefetch] | reads the Secrets that a failover needs in advance |
 /// | [SetSecrets] | the password, profile and connection Secrets |
 /// | [TlsReconciler], `TlsSecrets` | certificate renewal and migration to TLS; the TLS Secrets |
 /// | [NamedSecrets] | reads and writes one Secret |

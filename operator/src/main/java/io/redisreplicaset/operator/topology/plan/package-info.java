@@ -9,7 +9,7 @@
 /// | `CanaryStart`, `RollingUpdate` | a canary tests the user's configuration; nodes are replaced one by one |
 /// | [SwitchoverTargets] | the candidates for a switchover |
 /// | [PreferredMaster] | the switchover that honours `replica-priority` |
-/// | [BusyRestart] | restarts stuck ones |
+/// | [BusyRestart] | restarts a data node that stays busy |
 /// | [VolumeSnapshotSource] | chooses the data node for a VolumeSnapshot |
 /// | [EpochChangeRequest] | a request for a new epoch, which only the state machine in `failover` grants |
 /// | [ObservedChanges] | Events for the changes between two observations |
