@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode;
-import java.util.List;
-import io.redisreplicaset.datanode.engine.EngineCore;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -11,9 +9,11 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.redisreplicaset.datanode.engine.EngineCore;
 import java.io.File;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -147,10 +147,35 @@ final class ArchitectureTest {
                     "engine.replication")));
 
     /// The subpackages of the large packages, lowest first; "" is the package itself. Each may import only those
-/// before it.
-private static final Map<String, List<String>> LAYERS = Map.of("command", List.of("stats", "spec", "client", "notify", "", "family"), "engine", List.of("port", "propagation", "limits", "state", "info", "expiry", "dispatch", "clients", "", "snapshot", "aof", "master", "replica", "source", "shutdown", "replication", "member"), "transport", List.of("", "link", "client"), "server", List.of("process", "files", "member", "admin", "sentinel", ""));
+    /// before it.
+    private static final Map<String, List<String>> LAYERS = Map.of(
+            "command",
+            List.of("stats", "spec", "client", "notify", "", "family"),
+            "engine",
+            List.of(
+                    "port",
+                    "propagation",
+                    "limits",
+                    "state",
+                    "info",
+                    "expiry",
+                    "dispatch",
+                    "clients",
+                    "",
+                    "snapshot",
+                    "aof",
+                    "master",
+                    "replica",
+                    "source",
+                    "shutdown",
+                    "replication",
+                    "member"),
+            "transport",
+            List.of("", "client", "link"),
+            "server",
+            List.of("process", "files", "member", "admin", "sentinel", ""));
 
-private static final String[] PURE = {
+    private static final String[] PURE = {
         "text",
         "config",
         "resp",
@@ -215,16 +240,38 @@ private static final String[] PURE = {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(OURS);
     }
 
-@Test void subpackages_import_only_lower_layers() {
-for (JavaClass from : OURS) { String top = topPackage(from.getPackageName());
-if (LAYERS.containsKey(top)) { assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
-assertThat(from.getDirectDependenciesFromSelf()).filteredOn(use -> topPackage(use.getTargetClass().getPackageName()).equals(top)).allMatch(use -> layer(use.getTargetClass()) <= layer(from)); } } }
+    @Test
+    void subpackages_import_only_lower_layers() {
+        for (JavaClass from : OURS) {
+            String top = topPackage(from.getPackageName());
+            if (LAYERS.containsKey(top)) {
+                assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
+                assertThat(from.getDirectDependenciesFromSelf())
+                        .filteredOn(use -> topPackage(use.getTargetClass().getPackageName())
+                                .equals(top))
+                        .allMatch(use -> layer(use.getTargetClass()) <= layer(from));
+            }
+        }
+    }
 
-private static int layer(JavaClass type) { String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
-return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : ""); }
+    private static int layer(JavaClass type) {
+        String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
+        return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : "");
+    }
 
-@Test void only_wiring_classes_see_all_of_the_engines_state() {
-assertThat(OURS.get(EngineCore.class).getDirectDependenciesToSelf()).extracting(use -> use.getOriginClass().getSimpleName()).containsOnly("DataNode", "Membership", "Engine", "EngineServerContext", "ConfigChanges", "Replication", "ReplicaSetMember"); }
+    @Test
+    void only_wiring_classes_see_all_of_the_engines_state() {
+        assertThat(OURS.get(EngineCore.class).getDirectDependenciesToSelf())
+                .extracting(use -> use.getOriginClass().getSimpleName())
+                .containsOnly(
+                        "DataNode",
+                        "Membership",
+                        "Engine",
+                        "EngineServerContext",
+                        "ConfigChanges",
+                        "Replication",
+                        "ReplicaSetMember");
+    }
 
     @Test
     void pure_packages_touch_no_sockets_files_threads_clocks_or_loggers() {
@@ -317,8 +364,14 @@ assertThat(OURS.get(EngineCore.class).getDirectDependenciesToSelf()).extracting(
         return dot < 0 ? rest : rest.substring(0, dot);
     }
 
-/// The row of an engine feature, or "engine" for the packages that all features may use.
-private static String enginePackage(String name) { if (!topPackage(name).equals("engine")) { return ""; } String row = name.substring(ROOT.length() + 1); return ENGINE_MAY_IMPORT.containsKey(row) ? row : "engine"; }
+    /// The row of an engine feature, or "engine" for the packages that all features may use.
+    private static String enginePackage(String name) {
+        if (!topPackage(name).equals("engine")) {
+            return "";
+        }
+        String row = name.substring(ROOT.length() + 1);
+        return ENGINE_MAY_IMPORT.containsKey(row) ? row : "engine";
+    }
 
     private static final class NullMarkedPackage extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
         NullMarkedPackage() {

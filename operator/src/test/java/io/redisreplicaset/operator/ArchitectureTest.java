@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator;
-import java.util.List;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
@@ -13,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -96,10 +96,25 @@ final class ArchitectureTest {
                             "local")));
 
     /// The subpackages of the large packages, lowest first; "" is the package itself. Each may import only those
-/// before it.
-private static final Map<String, List<String>> LAYERS = Map.of("topology", List.of("model", "plan", ""), "reconcile", List.of("kube", "informer", "service", "pod", "volume", "secret", "placement", "backup", "annotation", "recovery", ""));
+    /// before it.
+    private static final Map<String, List<String>> LAYERS = Map.of(
+            "topology",
+            List.of("model", "plan", ""),
+            "reconcile",
+            List.of(
+                    "kube",
+                    "informer",
+                    "service",
+                    "pod",
+                    "volume",
+                    "secret",
+                    "placement",
+                    "backup",
+                    "annotation",
+                    "recovery",
+                    ""));
 
-private static final String[] PURE = {
+    private static final String[] PURE = {
         "api", "topology", "failover", "resource", "desired", "profile", "source", "tls", "text", "backup", "placement"
     };
 
@@ -139,13 +154,24 @@ private static final String[] PURE = {
         slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(OURS);
     }
 
-@Test void subpackages_import_only_lower_layers() {
-for (JavaClass from : OURS) { String top = topPackage(from.getPackageName());
-if (LAYERS.containsKey(top)) { assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
-assertThat(from.getDirectDependenciesFromSelf()).filteredOn(use -> topPackage(use.getTargetClass().getPackageName()).equals(top)).allMatch(use -> layer(use.getTargetClass()) <= layer(from)); } } }
+    @Test
+    void subpackages_import_only_lower_layers() {
+        for (JavaClass from : OURS) {
+            String top = topPackage(from.getPackageName());
+            if (LAYERS.containsKey(top)) {
+                assertThat(layer(from)).as("the layer of %s", from.getName()).isNotNegative();
+                assertThat(from.getDirectDependenciesFromSelf())
+                        .filteredOn(use -> topPackage(use.getTargetClass().getPackageName())
+                                .equals(top))
+                        .allMatch(use -> layer(use.getTargetClass()) <= layer(from));
+            }
+        }
+    }
 
-private static int layer(JavaClass type) { String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
-return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : ""); }
+    private static int layer(JavaClass type) {
+        String[] path = type.getPackageName().substring(ROOT.length() + 1).split("\\.", -1);
+        return LAYERS.getOrDefault(path[0], List.of()).indexOf(path.length > 1 ? path[1] : "");
+    }
 
     @Test
     void pure_packages_touch_no_sockets_files_threads_clocks_or_loggers() {

@@ -100,7 +100,8 @@ public final class CutOverWriters implements AutoCloseable {
                 assertThat(TestNodeClient.ask(open, "LLEN", writer.key)).isEqualTo(writer.accepted.toString());
                 for (long from = 0; from < writer.accepted.get(); from += 100) {
                     long to = Math.min(from + 100, writer.accepted.get());
-                    assertThat(TestNodeClient.ask(open, "LRANGE", writer.key, Long.toString(from), Long.toString(to - 1)))
+                    assertThat(TestNodeClient.ask(
+                                    open, "LRANGE", writer.key, Long.toString(from), Long.toString(to - 1)))
                             .isEqualTo(LongStream.range(from, to)
                                     .mapToObj(Long::toString)
                                     .collect(Collectors.joining(" ")));

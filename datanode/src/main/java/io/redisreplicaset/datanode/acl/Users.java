@@ -98,8 +98,8 @@ public final class Users {
     }
 
     public static RuleException tooLarge(long maxBytes, long bytes) {
-        return new RuleException(
-                "ACL users and rules are limited to " + maxBytes + " bytes on a node of this size, but would need " + bytes);
+        return new RuleException("ACL users and rules are limited to " + maxBytes
+                + " bytes on a node of this size, but would need " + bytes);
     }
 
     private static void requireValidName(String name) throws RuleException {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command;
+
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-
 import java.util.function.BooleanSupplier;
 
 /// The interface through which commands and the rest of the server control the AOF.

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.command;
+
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.client.Client;
-
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.FloatText;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandDocs;
-import io.redisreplicaset.datanode.command.spec.KeySpec;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Channels;
 import io.redisreplicaset.datanode.command.Command.Declaration;
+import io.redisreplicaset.datanode.command.spec.CommandDocs;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.KeySpec;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +55,11 @@ public final class CommandBuilder {
     }
 
     /// Starts the definition of a top-level command; [#named] describes the parameters.
-public static CommandBuilder define(CommandGroup group, String name, int arity, String since, String summary) {
- return new CommandBuilder(group, name, arity, since, summary); }
+    public static CommandBuilder define(CommandGroup group, String name, int arity, String since, String summary) {
+        return new CommandBuilder(group, name, arity, since, summary);
+    }
 
-/// Starts the definition of a subcommand, which inherits its parent's group.
+    /// Starts the definition of a subcommand, which inherits its parent's group.
     ///
     /// @param name in lower case
     /// @param arity the argument count, including the command name; negative means "at least"
@@ -220,12 +221,14 @@ public static CommandBuilder define(CommandGroup group, String name, int arity, 
     }
 
     /// Builds the command with this handler.
-    public Command runs(CommandHandler handler) { return build(name, group, handler); }
+    public Command runs(CommandHandler handler) {
+        return build(name, group, handler);
+    }
 
     /// Builds a container command, which has subcommands but no handler of its own.
-    public Command container() { return build(name, group, null); }
-
-
+    public Command container() {
+        return build(name, group, null);
+    }
 
     private Command build(String fullName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
         // A container command such as XINFO does not get its group's ACL category, because a rule for that category
@@ -253,8 +256,11 @@ public static CommandBuilder define(CommandGroup group, String name, int arity, 
                                 replacedBy,
                                 isInternal,
                                 usages)));
-Command command = new Command(spec, handler, declaration, replicates);
-for (Subcommand sub : subcommands) { String word = sub.builder().name; command.addSubcommand(word, sub.builder().build(name + "|" + word, group, sub.handler())); }
-return command;
+        Command command = new Command(spec, handler, declaration, replicates);
+        for (Subcommand sub : subcommands) {
+            String word = sub.builder().name;
+            command.addSubcommand(word, sub.builder().build(name + "|" + word, group, sub.handler()));
+        }
+        return command;
     }
 }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,8 @@ public final class CommandTable {
     /// @throws IllegalStateException if the name is already registered
     public CommandTable add(Command command) {
         if (byName.put(command.spec().name(), command) != null) {
-            throw new IllegalStateException("two commands are named " + command.spec().name());
+            throw new IllegalStateException(
+                    "two commands are named " + command.spec().name());
         }
         if (byName.size() * 4 > slots.length) {
             placeAll(slots.length * 2);
@@ -86,10 +87,15 @@ public final class CommandTable {
     }
 
     /// Looks up a command by its lower-case name; null if unknown.
-    public @Nullable Command command(String name) { return byName.get(name); }
+    public @Nullable Command command(String name) {
+        return byName.get(name);
+    }
 
-/// The metadata of the command with this lower-case name; null if unknown.
-public @Nullable CommandSpec named(String name) { Command command = byName.get(name); return command == null ? null : command.spec(); }
+    /// The metadata of the command with this lower-case name; null if unknown.
+    public @Nullable CommandSpec named(String name) {
+        Command command = byName.get(name);
+        return command == null ? null : command.spec();
+    }
 
     /// Whether a command was registered under this name, even if `rename-command` has renamed or hidden it.
     boolean hasByAnyName(String name) {
@@ -97,7 +103,9 @@ public @Nullable CommandSpec named(String name) { Command command = byName.get(n
         return found != null && found.spec().name().equals(name);
     }
 
-    public Collection<CommandSpec> all() { return byName.values().stream().map(Command::spec).toList(); }
+    public Collection<CommandSpec> all() {
+        return byName.values().stream().map(Command::spec).toList();
+    }
 
     private static int hash(byte[] bytes, int offset, int length) {
         int hash = length;

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 /// Limits the heap that one command uses for collected elements and propagated commands. The heap is far smaller than
@@ -36,8 +37,8 @@ public final class HeapBudget {
     }
 
     public static ErrorReply tooManyChanges() {
-        return new ErrorReply(
-                "OOM the changes of this script or transaction are too large to replicate at " + "once. Split it into smaller ones");
+        return new ErrorReply("OOM the changes of this script or transaction are too large to replicate at "
+                + "once. Split it into smaller ones");
     }
 
     /// The number of further commands of this size that can be propagated within the budget.

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.command;
+
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.notify.PubSub;
-import io.redisreplicaset.datanode.command.client.Client;
-
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -34,7 +34,8 @@ public final class Invocation {
     private static final Request NO_REQUEST = Request.of(new byte[0][]);
 
     private final ServerContext node;
-    private final KeyLookup lookup; private final ObjLongConsumer<Invocation> timeLimit;
+    private final KeyLookup lookup;
+    private final ObjLongConsumer<Invocation> timeLimit;
 
     private Client client;
     private CommandSpec spec;
@@ -51,9 +52,16 @@ public final class Invocation {
     private final BitSet secrets = new BitSet();
 
     /// @param timeLimit receives the steps that commands report to [#spend]
-public Invocation(ServerContext node, KeyLookup lookup, ObjLongConsumer<Invocation> timeLimit, Client client, CommandSpec spec, RespWriter reply) {
+    public Invocation(
+            ServerContext node,
+            KeyLookup lookup,
+            ObjLongConsumer<Invocation> timeLimit,
+            Client client,
+            CommandSpec spec,
+            RespWriter reply) {
         this.node = node;
-        this.lookup = lookup; this.timeLimit = timeLimit;
+        this.lookup = lookup;
+        this.timeLimit = timeLimit;
         this.client = client;
         this.spec = spec;
         this.reply = reply;
@@ -142,11 +150,13 @@ public Invocation(ServerContext node, KeyLookup lookup, ObjLongConsumer<Invocati
         return nowNanos;
     }
 
-/// Reports work in a loop that may take very long; one step is about one element lookup. Call it only while the
-/// command has changed nothing.
-///
-/// @throws ErrorReply the command has reached the busy timeout of a replica set member
-public void spend(long steps) { timeLimit.accept(this, steps); }
+    /// Reports work in a loop that may take very long; one step is about one element lookup. Call it only while the
+    /// command has changed nothing.
+    ///
+    /// @throws ErrorReply the command has reached the busy timeout of a replica set member
+    public void spend(long steps) {
+        timeLimit.accept(this, steps);
+    }
 
     /// Whether the command runs inside EXEC, where it must not block.
     public boolean isInTransaction() {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command;
+
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayDeque;
 import java.util.Deque;

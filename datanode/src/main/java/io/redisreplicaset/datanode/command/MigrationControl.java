@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+
 import io.redisreplicaset.datanode.command.client.KeyMigration;
 
 /// Sends keys to other servers for MIGRATE.

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command;
+
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
-import io.redisreplicaset.datanode.command.client.Client;
-
 import java.util.List;
 
 /// Server-level operations for commands: INFO, client pause, shutdown and DEBUG.

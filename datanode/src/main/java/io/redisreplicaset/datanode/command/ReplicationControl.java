@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.client.Client;
 
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
 /// The interface through which commands control replication.

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.Script;
 import io.redisreplicaset.datanode.script.ScriptCache;

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
-import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
-import io.redisreplicaset.datanode.command.notify.WatchTable;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.command.notify.Invalidations;
-import io.redisreplicaset.datanode.command.notify.PubSub;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.notify.Invalidations;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.notify.PubSub;
+import io.redisreplicaset.datanode.command.notify.WatchTable;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 
@@ -22,11 +22,11 @@ public interface ServerContext {
 
     PubSub pubSub();
 
-/// The command table of the port that the client connected to.
-CommandTable commandsOf(Client client);
+    /// The command table of the port that the client connected to.
+    CommandTable commandsOf(Client client);
 
-/// The Pub/Sub channels of the port that the client connected to.
-PubSub pubSubOf(Client client);
+    /// The Pub/Sub channels of the port that the client connected to.
+    PubSub pubSubOf(Client client);
 
     WatchTable watches();
 

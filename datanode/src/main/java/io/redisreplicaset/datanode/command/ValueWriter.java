@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;

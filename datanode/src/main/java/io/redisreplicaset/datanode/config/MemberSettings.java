@@ -44,7 +44,9 @@ public final class MemberSettings {
         refuse("Use spec.source to follow another server", Directives.MASTER_USER, Directives.MASTER_AUTH);
         refuse("Use spec.persistence for the volume, and a backup for a copy", Directives.DIR, Directives.DB_FILENAME);
         refuse("Send writes to the master", Directives.REPLICA_READ_ONLY);
-        refuse("Set maxmemory in spec.config: the master evicts keys for the whole set", Directives.REPLICA_IGNORE_MAX_MEMORY);
+        refuse(
+                "Set maxmemory in spec.config: the master evicts keys for the whole set",
+                Directives.REPLICA_IGNORE_MAX_MEMORY);
         refuse(
                 "Use spec.durability, or set it in spec.config",
                 Directives.MIN_REPLICAS_TO_WRITE,
@@ -155,7 +157,8 @@ public final class MemberSettings {
     }
 
     private static ConfigException outOfBounds(String bound, long wanted) {
-        return new ConfigException("expected " + bound + " on a member of a set, got " + wanted + ". " + USE_SPEC_CONFIG);
+        return new ConfigException(
+                "expected " + bound + " on a member of a set, got " + wanted + ". " + USE_SPEC_CONFIG);
     }
 
     private static long orElse(long bytes, long ifZero) {

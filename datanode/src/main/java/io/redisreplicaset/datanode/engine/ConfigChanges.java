@@ -1,11 +1,4 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.value.EncodingLimits;
-import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -15,7 +8,14 @@ import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.MemberSettings;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
+import io.redisreplicaset.datanode.value.EncodingLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +51,11 @@ public final class ConfigChanges implements ConfigControl {
     /// they drop. Applying them never fails.
     private static final Set<Directive<?>> IRREVOCABLE = Set.of(Directives.REQUIRE_PASS, Directives.SLOWLOG_MAX_LENGTH);
 
-    private final Environment env; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientState clientState;
+    private final Environment env;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
+    private final ClientState clientState;
     private final Optional<ConfigFile> file;
     private final Map<Directive<?>, Reaction> reactions = new HashMap<>();
     private final Set<Directive<?>> reactToOldValue = new HashSet<>();
@@ -63,17 +67,26 @@ public final class ConfigChanges implements ConfigControl {
     ///
     /// @throws ConfigException a setting cannot be applied
     public ConfigChanges(EngineCore core, Optional<ConfigFile> file) throws ConfigException {
-        this.env = core.env(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryUse = core.memoryLimits().use(); this.clientState = core.clientState();
+        this.env = core.env();
+        this.dataset = core.dataset();
+        this.writePath = core.writePath();
+        this.memoryUse = core.memoryLimits().use();
+        this.clientState = core.clientState();
         this.file = file;
         applyAndWatch(
-                () -> clientState.events().configure(env.settings().get(Directives.NOTIFY_EVENTS)), Directives.NOTIFY_EVENTS);
+                () -> clientState.events().configure(env.settings().get(Directives.NOTIFY_EVENTS)),
+                Directives.NOTIFY_EVENTS);
         applyAndWatch(clientState.access()::applyRequirePass, Directives.REQUIRE_PASS);
         applyAndWatch(this::resizeBacklog, Directives.REPL_BACKLOG_BYTES);
         applyAndWatch(this::requireValueLimitFits, Directives.PROTO_MAX_BULK_BYTES);
         applyAndWatch(memoryUse::configure, Directives.MAX_MEMORY);
         applyAndWatch(this::requireNoReplicaEviction, Directives.REPLICA_IGNORE_MAX_MEMORY);
-        applyAndWatch(() -> clientState.invalidations().maxKeys(env.settings().whole(Directives.TRACKED_KEYS)), Directives.TRACKED_KEYS);
-        applyAndWatch(() -> core.diagnostics().latency().configure(env.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS)), Directives.LATENCY_THRESHOLD_MILLIS);
+        applyAndWatch(
+                () -> clientState.invalidations().maxKeys(env.settings().whole(Directives.TRACKED_KEYS)),
+                Directives.TRACKED_KEYS);
+        applyAndWatch(
+                () -> core.diagnostics().latency().configure(env.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS)),
+                Directives.LATENCY_THRESHOLD_MILLIS);
         applyAndWatch(
                 this::configureAccessClock,
                 Directives.MAX_MEMORY_POLICY,
@@ -135,8 +148,8 @@ public final class ConfigChanges implements ConfigControl {
     private void requireNoReplicaEviction() throws ConfigException {
         boolean isMember = !env.settings().get(Directives.REPLICASET_ID).isEmpty();
         if (isMember && !env.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)) {
-            throw new ConfigException(
-                    "replica-ignore-maxmemory must be yes in a set, whose replicas must hold the same" + " data as the master");
+            throw new ConfigException("replica-ignore-maxmemory must be yes in a set, whose replicas must hold the same"
+                    + " data as the master");
         }
     }
 
@@ -163,7 +176,8 @@ public final class ConfigChanges implements ConfigControl {
 
     /// Selects LRU or LFU access tracking to match the eviction policy.
     private void configureAccessClock() {
-        dataset.keyspace().access()
+        dataset.keyspace()
+                .access()
                 .configure(
                         EvictionPolicy.of(env.settings().get(Directives.MAX_MEMORY_POLICY))
                                 .isLfu(),
@@ -183,7 +197,8 @@ public final class ConfigChanges implements ConfigControl {
                 env.settings().whole(Directives.ZSET_MAX_LISTPACK_VALUE));
         limits.lists(env.settings().whole(Directives.LIST_MAX_LISTPACK_SIZE));
         limits.streams(
-                env.settings().whole(Directives.STREAM_NODE_MAX_ENTRIES), env.settings().whole(Directives.STREAM_NODE_MAX_BYTES));
+                env.settings().whole(Directives.STREAM_NODE_MAX_ENTRIES),
+                env.settings().whole(Directives.STREAM_NODE_MAX_BYTES));
     }
 
     @Override

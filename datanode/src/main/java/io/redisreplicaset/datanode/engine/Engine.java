@@ -1,59 +1,55 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.clients.IsolatedClients;
-import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
-import io.redisreplicaset.datanode.engine.clients.UnblockedClients;
-import io.redisreplicaset.datanode.engine.dispatch.Monitors;
-import io.redisreplicaset.datanode.engine.port.WritePauseReason;
-import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
-import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.dispatch.Admission;
-import io.redisreplicaset.datanode.engine.expiry.Expiry;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.clients.IdleClients;
-import io.redisreplicaset.datanode.engine.expiry.Eviction;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.clients.BlockedClients;
-import io.redisreplicaset.datanode.engine.info.EventLoopTimer;
-import io.redisreplicaset.datanode.engine.dispatch.ReplicaStrayReply;
-import io.redisreplicaset.datanode.engine.clients.ParkedClients;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.expiry.ActiveExpireCycle;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.dispatch.PipelinePrefetcher;
-import io.redisreplicaset.datanode.engine.dispatch.ScriptYield;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.dispatch.ScriptWatch;
-import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
-import io.redisreplicaset.datanode.engine.dispatch.Scripts;
-import io.redisreplicaset.datanode.engine.limits.ClientEviction;
-import io.redisreplicaset.datanode.engine.expiry.ServerDeletions;
-import io.redisreplicaset.datanode.engine.port.ScriptMember;
-import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
-import io.redisreplicaset.datanode.engine.dispatch.CommandTimeLimit;
 
 import io.redisreplicaset.datanode.command.AccessControl;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.ConfigControl;
-import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.command.MembershipControl;
-import io.redisreplicaset.datanode.command.MigrationControl;
 import io.redisreplicaset.datanode.command.NodeControl;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.ScriptControl;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.SnapshotControl;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.clients.BlockedClients;
+import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
+import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
+import io.redisreplicaset.datanode.engine.clients.IdleClients;
+import io.redisreplicaset.datanode.engine.clients.IsolatedClients;
+import io.redisreplicaset.datanode.engine.clients.ParkedClients;
+import io.redisreplicaset.datanode.engine.clients.UnblockedClients;
+import io.redisreplicaset.datanode.engine.dispatch.Admission;
+import io.redisreplicaset.datanode.engine.dispatch.CommandTimeLimit;
+import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
+import io.redisreplicaset.datanode.engine.dispatch.Monitors;
+import io.redisreplicaset.datanode.engine.dispatch.PipelinePrefetcher;
+import io.redisreplicaset.datanode.engine.dispatch.ReplicaStrayReply;
+import io.redisreplicaset.datanode.engine.dispatch.ScriptWatch;
+import io.redisreplicaset.datanode.engine.dispatch.ScriptYield;
+import io.redisreplicaset.datanode.engine.dispatch.Scripts;
+import io.redisreplicaset.datanode.engine.expiry.ActiveExpireCycle;
+import io.redisreplicaset.datanode.engine.expiry.Eviction;
+import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
+import io.redisreplicaset.datanode.engine.expiry.ServerDeletions;
+import io.redisreplicaset.datanode.engine.info.EventLoopTimer;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.limits.ClientEviction;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.ScriptMember;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.List;
@@ -71,7 +67,11 @@ public final class Engine {
     /// Replies to a pipeline are flushed at this size, so that large values do not accumulate.
     private static final int MAX_GATHERED_BYTES = 1024 * 1024;
 
-    private final Environment env; private final Diagnostics diagnostics; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
+    private final ClientState clientState;
     private final EnginePorts ports;
     private final ActiveExpireCycle sweeps;
     private final Eviction eviction;
@@ -79,7 +79,9 @@ public final class Engine {
     private final PauseGate pause = new PauseGate();
     private final ConnectionLimit limit;
     private final Monitors monitors;
-    private final ServerContext node; private final Dispatcher dispatcher; private final ScriptYield scriptYield;
+    private final ServerContext node;
+    private final Dispatcher dispatcher;
+    private final ScriptYield scriptYield;
     private final Scripts scripts;
     private RespWriter replies;
     private Runnable connections = () -> {};
@@ -98,17 +100,25 @@ public final class Engine {
     private long nextTickNanos;
     private boolean wantsSample;
 
-
-
     /// @param serverClient a placeholder client that represents the server itself
     public Engine(EngineCore core, CommandTable commands, EnginePorts ports, Client serverClient) {
-        this.env = core.env(); this.diagnostics = core.diagnostics(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clientState = core.clientState();
+        this.env = core.env();
+        this.diagnostics = core.diagnostics();
+        this.writePath = core.writePath();
+        this.memoryLimits = core.memoryLimits();
+        this.clientState = core.clientState();
         this.replies = newReplies();
         this.ports = ports;
-        this.reclaimer = new MemoryReclaimer(env.clock(), diagnostics.stats(), core.dataset().keyspace(), memoryLimits.use());
+        this.reclaimer = new MemoryReclaimer(
+                env.clock(), diagnostics.stats(), core.dataset().keyspace(), memoryLimits.use());
         this.prefetch = new PipelinePrefetcher(core.dataset().keyspace(), commands);
         this.iterationTimer = new EventLoopTimer(env.clock(), diagnostics.stats());
-        this.limit = new ConnectionLimit(env.settings(), env.clock(), diagnostics.stats(), clientState, ports.membership().isMember());
+        this.limit = new ConnectionLimit(
+                env.settings(),
+                env.clock(),
+                diagnostics.stats(),
+                clientState,
+                ports.membership().isMember());
         this.monitors = new Monitors(clientState.clients());
         // While writes are paused the offset must not advance, so expiry and eviction stop too.
         BooleanSupplier deletionsSuspended = () -> !ports.replication().producesStream()
@@ -120,29 +130,111 @@ public final class Engine {
                 && !pause.isPaused(env.clock().unixMillis());
 
         core.dataset().runtimeState().streamIsHeldWhile(deletionsSuspended);
-        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState); Expiry expiry = new Expiry(env, diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits.use(), clientState.events(), deletions, deletionsSuspended, sweepsAsReplica);
+        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState);
+        Expiry expiry = new Expiry(
+                env,
+                diagnostics.stats(),
+                core.dataset().keyspace(),
+                writePath,
+                memoryLimits.use(),
+                clientState.events(),
+                deletions,
+                deletionsSuspended,
+                sweepsAsReplica);
         this.sweeps = new ActiveExpireCycle(env.clock(), diagnostics.stats(), diagnostics.latency(), expiry);
-        this.eviction = new Eviction(env, diagnostics, core.dataset(), writePath, memoryLimits, deletions, deletionsSuspended, ports, pause);
-        this.clientEviction = new ClientEviction(env, diagnostics.stats(), memoryLimits.use(), clientState.clients(), this::remove);
-        memoryLimits.pressure()
+        this.eviction = new Eviction(
+                env, diagnostics, core.dataset(), writePath, memoryLimits, deletions, deletionsSuspended, ports, pause);
+        this.clientEviction =
+                new ClientEviction(env, diagnostics.stats(), memoryLimits.use(), clientState.clients(), this::remove);
+        memoryLimits
+                .pressure()
                 .connect(
                         clientEviction,
                         () -> appliesUpstream || core.dataset().loadProgress().isUnderWay());
-        Admission admission = new Admission(ports.state(), core.dataset().loadProgress(), writePath, memoryLimits, clientState.access(), eviction::evictIfNeeded);
+        Admission admission = new Admission(
+                ports.state(),
+                core.dataset().loadProgress(),
+                writePath,
+                memoryLimits,
+                clientState.access(),
+                eviction::evictIfNeeded);
         this.node = new EngineServerContext(core, commands, ports, this::control, this::scripts);
-        CommandTimeLimit timeLimit = new CommandTimeLimit(env, diagnostics.busy(), ports.membership().isMember()); this.dispatcher = new Dispatcher(env.clock(), writePath.propagation(), memoryLimits, node, expiry, admission, pause, monitors, timeLimit, serverClient);
-        this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(env.clock(), diagnostics.stats(), writePath.replyGate(), memoryLimits, ports, pause, admission, new ServiceOfParked(), unblocked);
-        this.blocked = new BlockedClients(diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits, clientState, dispatcher, parked, unblocked);
+        CommandTimeLimit timeLimit =
+                new CommandTimeLimit(env, diagnostics.busy(), ports.membership().isMember());
+        this.dispatcher = new Dispatcher(
+                env.clock(),
+                writePath.propagation(),
+                memoryLimits,
+                node,
+                expiry,
+                admission,
+                pause,
+                monitors,
+                timeLimit,
+                serverClient);
+        this.scriptYield = dispatcher.scriptYield();
+        this.parked = new ParkedClients(
+                env.clock(),
+                diagnostics.stats(),
+                writePath.replyGate(),
+                memoryLimits,
+                ports,
+                pause,
+                admission,
+                new ServiceOfParked(),
+                unblocked);
+        this.blocked = new BlockedClients(
+                diagnostics.stats(),
+                core.dataset().keyspace(),
+                writePath,
+                memoryLimits,
+                clientState,
+                dispatcher,
+                parked,
+                unblocked);
         this.clientHandoff = new ClientHandoff(env.clock(), env.log(), writePath, clientState, node);
         this.isolated = new IsolatedClients(writePath.replyGate(), clientState.clients(), ports.state(), blocked);
         ScriptMember member = ports.state().gate().scriptMember().orElse(null);
-        ScriptWatch watch = new ScriptWatch(env, diagnostics.stats(), diagnostics.busy(), scriptYield, ports.process(), member, this::yieldFromScript);
-        this.scripts = new Scripts(env, diagnostics, core.dataset().functions(), writePath.propagation(), memoryLimits, clientState, admission, dispatcher, ports.process(), watch);
+        ScriptWatch watch = new ScriptWatch(
+                env,
+                diagnostics.stats(),
+                diagnostics.busy(),
+                scriptYield,
+                ports.process(),
+                member,
+                this::yieldFromScript);
+        this.scripts = new Scripts(
+                env,
+                diagnostics,
+                core.dataset().functions(),
+                writePath.propagation(),
+                memoryLimits,
+                clientState,
+                admission,
+                dispatcher,
+                ports.process(),
+                watch);
         this.info = new InfoReport(
-                env, diagnostics, core.dataset().keyspace(), writePath, memoryLimits.use(), clientState,
+                env,
+                diagnostics,
+                core.dataset().keyspace(),
+                writePath,
+                memoryLimits.use(),
+                clientState,
                 commands,
                 Stream.concat(ports.info().stream(), Stream.of(scripts, expiry)).toList());
-        this.control = new EngineControl(env, core.dataset(), writePath.aofBuffer(), memoryLimits.use(), ports.process(), dispatcher, pause, parked, blocked, expiry, info);
+        this.control = new EngineControl(
+                env,
+                core.dataset(),
+                writePath.aofBuffer(),
+                memoryLimits.use(),
+                ports.process(),
+                dispatcher,
+                pause,
+                parked,
+                blocked,
+                expiry,
+                info);
         this.nextTickNanos = env.clock().nanos();
     }
 
@@ -202,8 +294,8 @@ public final class Engine {
             limit.refuse(connection);
             return null;
         }
-        Client client =
-                new Client(clientState.clients().newId(), connection, env.clock().unixMillis());
+        Client client = new Client(
+                clientState.clients().newId(), connection, env.clock().unixMillis());
         clientState.access().assignDefaultUser(client);
         client.deliversThrough(writePath.replyGate()::deliver, dispatcher.failures()::closeForOutputLimit);
         client.announcesThrough(writePath.replyGate()::announce);
@@ -248,8 +340,8 @@ public final class Engine {
     public void beginBurst(Client client) {
         beginWork(false);
         dispatcher.beginBurst();
-        dispatcher.maxOutput(client.outputLimit(env.settings().get(Directives.OUTPUT_LIMITS))
-                .hardBytes());
+        dispatcher.maxOutput(
+                client.outputLimit(env.settings().get(Directives.OUTPUT_LIMITS)).hardBytes());
         replies.clear();
         replies.protocol(client.protocol());
         client.running(replies);
@@ -298,8 +390,14 @@ public final class Engine {
 
     private void passReplies(Client client) {
         diagnostics.stats().netOutputBytes += replies.totalBytes();
-        writePath.replyGate()
-                .pass(client, replies, dispatcher.touchedData(), writePath.stream().offset(), dispatcher.burstNanos());
+        writePath
+                .replyGate()
+                .pass(
+                        client,
+                        replies,
+                        dispatcher.touchedData(),
+                        writePath.stream().offset(),
+                        dispatcher.burstNanos());
         replies.clear();
     }
 
@@ -436,8 +534,11 @@ public final class Engine {
     private void stampAnnouncements() {
         if (writePath.replyGate().hasUnstamped() && !scriptYield.isActive()) {
             boolean isLocal = ports.replication().isReplica() && !appliedUpstreamInIteration;
-            writePath.replyGate()
-                    .stamp(isLocal ? 0 : writePath.stream().offset(), env.clock().nanos());
+            writePath
+                    .replyGate()
+                    .stamp(
+                            isLocal ? 0 : writePath.stream().offset(),
+                            env.clock().nanos());
         }
     }
 

@@ -1,26 +1,29 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
-import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
-import io.redisreplicaset.datanode.engine.clients.BlockedClients;
-import io.redisreplicaset.datanode.engine.expiry.Expiry;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.port.ProcessControl;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.clients.ParkedClients;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
+import io.redisreplicaset.datanode.engine.clients.BlockedClients;
+import io.redisreplicaset.datanode.engine.clients.ParkedClients;
+import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
+import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import java.util.List;
 
 /// Delegates the operations behind CLIENT PAUSE, DEBUG, SHUTDOWN and similar commands to the engine's components.
 final class EngineControl implements NodeControl {
-    private final Environment env; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryUse memoryUse;
+    private final Environment env;
+    private final Dataset dataset;
+    private final AofBuffer aofBuffer;
+    private final MemoryUse memoryUse;
     private final ProcessControl process;
     private final Dispatcher dispatcher;
     private final PauseGate pause;
@@ -31,7 +34,10 @@ final class EngineControl implements NodeControl {
     private boolean pausesTicks;
 
     EngineControl(
-            Environment env, Dataset dataset, AofBuffer aofBuffer, MemoryUse memoryUse,
+            Environment env,
+            Dataset dataset,
+            AofBuffer aofBuffer,
+            MemoryUse memoryUse,
             ProcessControl process,
             Dispatcher dispatcher,
             PauseGate pause,
@@ -39,7 +45,10 @@ final class EngineControl implements NodeControl {
             BlockedClients blocked,
             Expiry expiry,
             InfoReport info) {
-        this.env = env; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryUse = memoryUse;
+        this.env = env;
+        this.dataset = dataset;
+        this.aofBuffer = aofBuffer;
+        this.memoryUse = memoryUse;
         this.process = process;
         this.dispatcher = dispatcher;
         this.pause = pause;

@@ -1,54 +1,47 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.propagation.Mastership;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
-import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.FreeHeap;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.state.Functions;
-import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.propagation.BackPressure;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
-import io.redisreplicaset.datanode.engine.state.NodeIdentity;
-import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.LatencyMonitor;
+import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.command.HeapBudget;
+import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.notify.Invalidations;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
-import io.redisreplicaset.datanode.command.LatencyMonitor;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.notify.PubSub;
-import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
-import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
-import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.keyspace.Database;
-import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
+import io.redisreplicaset.datanode.engine.limits.FreeHeap;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.propagation.BackPressure;
+import io.redisreplicaset.datanode.engine.propagation.Mastership;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.Functions;
+import io.redisreplicaset.datanode.engine.state.NodeIdentity;
+import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.structure.KeyHash;
-import io.redisreplicaset.datanode.value.EncodingLimits;
-import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -57,46 +50,121 @@ import java.util.random.RandomGenerator;
 /// Only classes that wire components together see this object. They pass each component the parts that it uses.
 /// [ConfigChanges], which is created right after this object, applies the settings.
 public final class EngineCore {
-private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState; private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
+    private final ClientState clientState;
+    private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
 
-/// @param random a secure generator, used for node ids and replication ids
-/// @param memory the allocator for the data set
-public EngineCore( Settings settings, Clock clock, NodeLog log, RandomGenerator random, Memory memory, ByteBufAllocator allocator) {
-env = new Environment(settings, clock, log, random);
-Keyspace keyspace = new Keyspace( memory, new KeyHash(random.nextLong(), random.nextLong()), new SplittableRandom(clock.nanos()), (int) settings.whole(Directives.DATABASES)); keyspace.access().now(clock.unixMillis());
-diagnostics = new Diagnostics(new NodeStats(), new SlowLog(), new LatencyMonitor(), new BusyClock(), new RuntimeChanges(), new NodeIdentity(env.newId(), clock.unixMillis()));
-ClientRegistry clients = new ClientRegistry(this::hasHeapForRequests);
-DatasetState state = new DatasetState();
-clientState = newClientState(env, clients);
-writePath = newWritePath(env, allocator, clients, state);
-memoryLimits = newMemoryLimits(env, keyspace, writePath, clients, freeHeap);
-dataset = new Dataset(keyspace, new Functions(clock, log, memoryLimits.use(), memoryLimits.pressure()), new RuntimeStateReplicator(settings, clock, writePath.propagation(), clientState.events()), state, clientState, clock);
+    /// @param random a secure generator, used for node ids and replication ids
+    /// @param memory the allocator for the data set
+    public EngineCore(
+            Settings settings,
+            Clock clock,
+            NodeLog log,
+            RandomGenerator random,
+            Memory memory,
+            ByteBufAllocator allocator) {
+        env = new Environment(settings, clock, log, random);
+        Keyspace keyspace = new Keyspace(
+                memory, new KeyHash(random.nextLong(), random.nextLong()), new SplittableRandom(clock.nanos()), (int)
+                        settings.whole(Directives.DATABASES));
+        keyspace.access().now(clock.unixMillis());
+        diagnostics = new Diagnostics(
+                new NodeStats(),
+                new SlowLog(),
+                new LatencyMonitor(),
+                new BusyClock(),
+                new RuntimeChanges(),
+                new NodeIdentity(env.newId(), clock.unixMillis()));
+        ClientRegistry clients = new ClientRegistry(this::hasHeapForRequests);
+        DatasetState state = new DatasetState();
+        clientState = newClientState(env, clients);
+        writePath = newWritePath(env, allocator, clients, state);
+        memoryLimits = newMemoryLimits(env, keyspace, writePath, clients, freeHeap);
+        dataset = new Dataset(
+                keyspace,
+                new Functions(clock, log, memoryLimits.use(), memoryLimits.pressure()),
+                new RuntimeStateReplicator(settings, clock, writePath.propagation(), clientState.events()),
+                state,
+                clientState,
+                clock);
+    }
+
+    private static ClientState newClientState(Environment env, ClientRegistry clients) {
+        PubSub pubSub = new PubSub(clients.queryBufferBudget());
+        Invalidations invalidations = new Invalidations(clients);
+        return new ClientState(
+                clients,
+                pubSub,
+                new KeyspaceEvents(pubSub),
+                new WatchTable(clients.queryBufferBudget(), invalidations),
+                invalidations,
+                new AccessControl(AllCommands.known(), env.settings(), env.clock()::unixMillis, env.random()));
+    }
+
+    private static WritePath newWritePath(
+            Environment env, ByteBufAllocator allocator, ClientRegistry clients, DatasetState state) {
+        ReplicationStream stream =
+                new ReplicationStream(allocator, env.settings().whole(Directives.REPL_BACKLOG_BYTES));
+        ReplyGate replyGate = new ReplyGate();
+        AofBuffer aofBuffer =
+                new AofBuffer(env.clock(), replyGate, clients.queryBufferBudget(), state::allowOverwritingFiles);
+        return new WritePath(
+                stream,
+                new Propagation(stream, aofBuffer),
+                aofBuffer,
+                replyGate,
+                new BackPressure(stream),
+                new Mastership(stream, replyGate, env.clock()));
+    }
+
+    private static MemoryLimits newMemoryLimits(
+            Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients, FreeHeap freeHeap) {
+        MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients);
+        MemoryPressure pressure = new MemoryPressure(use, keyspace, freeHeap, env.clock());
+        OutputBufferBudget outputBudget = new OutputBufferBudget(
+                clients,
+                writePath.replyGate(),
+                env.log(),
+                pressure,
+                () -> use.bufferLimits().clientOutputBytes());
+        return new MemoryLimits(
+                use,
+                pressure,
+                new WriteThrottle(use, keyspace),
+                outputBudget,
+                new PropagationBudget(use, pressure, clients.queryBufferBudget(), writePath.propagation()));
+    }
+
+    private boolean hasHeapForRequests(long bytes) {
+        return freeHeap.hasForRequests(bytes, env.clock().nanos())
+                && memoryLimits.pressure().reserve(bytes);
+    }
+
+    public Environment env() {
+        return env;
+    }
+
+    public Diagnostics diagnostics() {
+        return diagnostics;
+    }
+
+    public Dataset dataset() {
+        return dataset;
+    }
+
+    public WritePath writePath() {
+        return writePath;
+    }
+
+    public MemoryLimits memoryLimits() {
+        return memoryLimits;
+    }
+
+    public ClientState clientState() {
+        return clientState;
+    }
 }
-
-private static ClientState newClientState(Environment env, ClientRegistry clients) {
-PubSub pubSub = new PubSub(clients.queryBufferBudget()); Invalidations invalidations = new Invalidations(clients);
-return new ClientState(clients, pubSub, new KeyspaceEvents(pubSub), new WatchTable(clients.queryBufferBudget(), invalidations), invalidations, new AccessControl(AllCommands.known(), env.settings(), env.clock()::unixMillis, env.random())); }
-
-private static WritePath newWritePath(Environment env, ByteBufAllocator allocator, ClientRegistry clients, DatasetState state) {
-ReplicationStream stream = new ReplicationStream(allocator, env.settings().whole(Directives.REPL_BACKLOG_BYTES)); ReplyGate replyGate = new ReplyGate();
-AofBuffer aofBuffer = new AofBuffer(env.clock(), replyGate, clients.queryBufferBudget(), state::allowOverwritingFiles);
-return new WritePath(stream, new Propagation(stream, aofBuffer), aofBuffer, replyGate, new BackPressure(stream), new Mastership(stream, replyGate, env.clock())); }
-
-private static MemoryLimits newMemoryLimits(Environment env, Keyspace keyspace, WritePath writePath, ClientRegistry clients, FreeHeap freeHeap) {
-MemoryUse use = new MemoryUse(env.settings(), keyspace.memory(), writePath.stream(), clients); MemoryPressure pressure = new MemoryPressure(use, keyspace, freeHeap, env.clock());
-OutputBufferBudget outputBudget = new OutputBufferBudget(clients, writePath.replyGate(), env.log(), pressure, () -> use.bufferLimits().clientOutputBytes());
-return new MemoryLimits(use, pressure, new WriteThrottle(use, keyspace), outputBudget, new PropagationBudget(use, pressure, clients.queryBufferBudget(), writePath.propagation())); }
-
-private boolean hasHeapForRequests(long bytes) { return freeHeap.hasForRequests(bytes, env.clock().nanos()) && memoryLimits.pressure().reserve(bytes); }
-
-public Environment env() { return env; }
-
-public Diagnostics diagnostics() { return diagnostics; }
-
-public Dataset dataset() { return dataset; }
-
-public WritePath writePath() { return writePath; }
-
-public MemoryLimits memoryLimits() { return memoryLimits; }
-
-public ClientState clientState() { return clientState; }}

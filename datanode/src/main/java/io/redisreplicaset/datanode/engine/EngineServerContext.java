@@ -1,31 +1,31 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
-import io.redisreplicaset.datanode.command.client.Client;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.FunctionControl;
-import io.redisreplicaset.datanode.command.notify.Invalidations;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.MigrationControl;
 import io.redisreplicaset.datanode.command.NodeControl;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.ReplicationControl;
-import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.command.RuntimeStateControl;
 import io.redisreplicaset.datanode.command.ScriptControl;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.SnapshotControl;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.notify.Invalidations;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.function.Supplier;
 
@@ -71,9 +71,15 @@ final class EngineServerContext implements ServerContext {
         return core.clientState().pubSub();
     }
 
-@Override public CommandTable commandsOf(Client client) { return client.isOnSidePort() ? ports.sidePort().orElseThrow().commands() : commands; }
+    @Override
+    public CommandTable commandsOf(Client client) {
+        return client.isOnSidePort() ? ports.sidePort().orElseThrow().commands() : commands;
+    }
 
-@Override public PubSub pubSubOf(Client client) { return client.isOnSidePort() ? ports.sidePort().orElseThrow().pubSub() : pubSub(); }
+    @Override
+    public PubSub pubSubOf(Client client) {
+        return client.isOnSidePort() ? ports.sidePort().orElseThrow().pubSub() : pubSub();
+    }
 
     @Override
     public WatchTable watches() {

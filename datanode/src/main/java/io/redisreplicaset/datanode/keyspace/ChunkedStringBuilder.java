@@ -25,7 +25,8 @@ public final class ChunkedStringBuilder {
     /// Appends the next chunk.
     public void add(byte[] bytes, int offset, int count) {
         if (count > length - arrived) {
-            throw new IllegalArgumentException("chunk: expected at most " + (length - arrived) + " bytes, got " + count);
+            throw new IllegalArgumentException(
+                    "chunk: expected at most " + (length - arrived) + " bytes, got " + count);
         }
         long at = memory.at(reference) + arrived;
         memory.willWrite(at, count);

@@ -7,8 +7,8 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 public record CleanShutdown(long historyEpoch, ReplicationId replicationId, long offset) {
     public CleanShutdown {
         if (historyEpoch < 0 || offset < 0) {
-            throw new IllegalArgumentException(
-                    "clean shutdown: expected an epoch and an offset from 0 up, got " + historyEpoch + " and " + offset);
+            throw new IllegalArgumentException("clean shutdown: expected an epoch and an offset from 0 up, got "
+                    + historyEpoch + " and " + offset);
         }
     }
 }

@@ -109,8 +109,7 @@ public final class CoordinatorCommands {
             return refusal.get();
         }
         if (node.isMaster() && newEpoch == node.epoch()) {
-            return new Refused(
-                    "ERR This node is the master of epoch " + newEpoch + "; FOLLOW requires a later epoch");
+            return new Refused("ERR This node is the master of epoch " + newEpoch + "; FOLLOW requires a later epoch");
         }
         Upstream upstream;
         try {
@@ -196,7 +195,8 @@ public final class CoordinatorCommands {
             return refusal.get();
         }
         if (addresses.size() > IdentifierRules.MAX_PEERS) {
-            return new Refused("ERR peers: expected at most " + IdentifierRules.MAX_PEERS + ", got " + addresses.size());
+            return new Refused(
+                    "ERR peers: expected at most " + IdentifierRules.MAX_PEERS + ", got " + addresses.size());
         }
         if (addresses.stream().map(PeerAddress::name).distinct().count() != addresses.size()) {
             return new Refused("ERR peers: expected each name once, got " + addresses);

@@ -52,8 +52,8 @@ public final class IdentifierRules {
     /// Requires printable ASCII without spaces, so that the value is safe in a text line and in an error reply.
     static void requireWord(String field, String value, int maxLength) {
         if (value.isEmpty() || value.length() > maxLength || !value.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
-            throw new IllegalArgumentException(
-                    field + ": expected 1 to " + maxLength + " printable characters without spaces, got '" + value + "'");
+            throw new IllegalArgumentException(field + ": expected 1 to " + maxLength
+                    + " printable characters without spaces, got '" + value + "'");
         }
     }
 

@@ -41,9 +41,12 @@ public sealed interface MasterRoute {
                         peer.epoch(), peer.address().host(), peer.address().port()));
         // Heartbeats lag, so prefer an upstream assigned in a later epoch than any master that they show.
         Optional<There> assigned = upstream.filter(known -> known.epoch() >= newestEpoch)
-                .filter(known ->
-                        fromHeartbeats.filter(master -> master.epoch() >= known.epoch()).isEmpty())
+                .filter(known -> fromHeartbeats
+                        .filter(master -> master.epoch() >= known.epoch())
+                        .isEmpty())
                 .map(known -> new There(known.epoch(), known.host(), known.port()));
-        return assigned.or(() -> fromHeartbeats).<MasterRoute>map(there -> there).orElseGet(Nowhere::new);
+        return assigned.or(() -> fromHeartbeats)
+                .<MasterRoute>map(there -> there)
+                .orElseGet(Nowhere::new);
     }
 }

@@ -17,7 +17,8 @@ final class Mastership {
     static final String ISOLATED = "NOREPLICAS This master has not heard from a majority of its set in time";
     static final String ISOLATED_READ =
             "MASTERDOWN This master has not heard from a majority of its set in time, so its data may be stale";
-    static final String DEPOSED_READ = "MASTERDOWN This node is no longer the master of its set, and has no new master yet";
+    static final String DEPOSED_READ =
+            "MASTERDOWN This node is no longer the master of its set, and has no new master yet";
 
     private static final WriteVerdict EXECUTE = new WriteVerdict.Execute();
 

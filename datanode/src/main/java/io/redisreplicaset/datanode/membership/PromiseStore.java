@@ -98,16 +98,15 @@ final class PromiseStore {
             return Optional.of(new Refused("ERR epoch: expected an integer from 1 up, got " + epoch));
         }
         if (isTooFarAhead(epoch)) {
-            return Optional.of(new Refused("EPOCHJUMP epoch: expected at most " + maxAcceptedEpoch() + ", got " + epoch));
+            return Optional.of(
+                    new Refused("EPOCHJUMP epoch: expected at most " + maxAcceptedEpoch() + ", got " + epoch));
         }
         return epoch < meta.promisedEpoch() ? Optional.of(staleEpoch()) : Optional.empty();
     }
 
     /// Returns why this node cannot become a master or replica in `epoch`; empty if it can.
     Optional<Refused> refusalToBegin(long epoch) {
-        return hasStopped
-                ? Optional.of(new Refused("ERR This node is shutting down"))
-                : refusalToServe(epoch);
+        return hasStopped ? Optional.of(new Refused("ERR This node is shutting down")) : refusalToServe(epoch);
     }
 
     Optional<Refused> refusalToPromise(long epoch, String coordinator) {

@@ -36,8 +36,9 @@ public record ReplicaHello(
     /// @throws IllegalArgumentException naming the field, the expected value and the actual one
     public static ReplicaHello parse(List<String> arguments) {
         if (arguments.size() != ARGUMENTS) {
-            throw new IllegalArgumentException("REPLCONF replicaset: expected 'setId epoch nodeId historyEpoch rootEpoch"
-                    + " data|empty name', got " + arguments.size() + " arguments");
+            throw new IllegalArgumentException(
+                    "REPLCONF replicaset: expected 'setId epoch nodeId historyEpoch rootEpoch"
+                            + " data|empty name', got " + arguments.size() + " arguments");
         }
         String data = arguments.get(5);
         if (!data.equals("data") && !data.equals("empty")) {

@@ -76,9 +76,8 @@ final class LinuxMemory {
     static void open(MemorySegment pages) {
         CFunction.Result opened = MPROTECT.call(pages.address(), pages.byteSize(), READ_WRITE);
         if (opened.asInt() != 0) {
-            throw new MemoryRefusedException(
-                    "cannot commit " + pages.byteSize() + " more bytes for data (errno " + opened.errno()
-                            + "): check the kernel's commit limit (vm.overcommit_memory) and ulimit -d");
+            throw new MemoryRefusedException("cannot commit " + pages.byteSize() + " more bytes for data (errno "
+                    + opened.errno() + "): check the kernel's commit limit (vm.overcommit_memory) and ulimit -d");
         }
     }
 

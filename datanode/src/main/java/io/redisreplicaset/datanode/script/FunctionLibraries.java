@@ -77,7 +77,8 @@ public final class FunctionLibraries {
             }
         }
         if (bytes > maxBytes) {
-            throw new ScriptFailure("OOM function libraries are limited to " + maxBytes + " bytes, and would need up to " + bytes);
+            throw new ScriptFailure(
+                    "OOM function libraries are limited to " + maxBytes + " bytes, and would need up to " + bytes);
         }
         names.forEach(this::remove);
         added.forEach(this::put);

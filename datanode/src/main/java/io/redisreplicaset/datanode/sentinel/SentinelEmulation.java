@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 /// has promised a later epoch reports no master, and clients retry. The exception is a former master's master port,
 /// which holds clients until its successor is known.
 public final class SentinelEmulation implements SentinelAnswers {
-    private static final RespValue DISCOVERY_ONLY_ERROR = new RespValue.Failure(
-            "ERR This port supports only Sentinel discovery commands: the replica set elects " + "its master with its own protocol");
+    private static final RespValue DISCOVERY_ONLY_ERROR =
+            new RespValue.Failure("ERR This port supports only Sentinel discovery commands: the replica set elects "
+                    + "its master with its own protocol");
 
     /// @param name the master name that clients use
     /// @param portDistance the Sentinel port minus the data port; the same on all nodes of a replica set

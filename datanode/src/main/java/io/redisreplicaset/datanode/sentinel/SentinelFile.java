@@ -147,7 +147,8 @@ public final class SentinelFile {
                 lines.add(line(option.word(), group.name, value));
             }
         });
-        group.renamedCommands.forEach((command, remoteName) -> lines.add(line(RENAME, group.name, command, remoteName)));
+        group.renamedCommands.forEach(
+                (command, remoteName) -> lines.add(line(RENAME, group.name, command, remoteName)));
         lines.add(line("config-epoch", group.name, group.configEpoch));
         lines.add(line("leader-epoch", group.name, group.agreement.vote.epoch()));
         group.servers()

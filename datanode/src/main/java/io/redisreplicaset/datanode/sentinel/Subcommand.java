@@ -11,7 +11,11 @@ public enum Subcommand {
     FLUSHCONFIG(2, "2.8.4", "", "Writes the configuration file now."),
     GET_MASTER_ADDR_BY_NAME(3, "2.8.4", "<master-name>", "Returns the master's host and port."),
     INFO_CACHE(-2, "3.2.0", "[<master-name> ...]", "Returns the last INFO reply of masters and their replicas."),
-    IS_MASTER_DOWN_BY_ADDR(6, "2.8.4", "<ip> <port> <epoch> <id>", "Reports whether a master is down. With an id, also requests a vote."),
+    IS_MASTER_DOWN_BY_ADDR(
+            6,
+            "2.8.4",
+            "<ip> <port> <epoch> <id>",
+            "Reports whether a master is down. With an id, also requests a vote."),
     MASTER(3, "2.8.4", "<master-name>", "Describes one monitored master."),
     MASTERS(2, "2.8.4", "", "Describes all monitored masters."),
     MONITOR(6, "2.8.4", "<name> <ip> <port> <quorum>", "Adds a master to monitor."),
@@ -22,7 +26,11 @@ public enum Subcommand {
     RESET(3, "2.8.4", "<pattern>", "Forgets the replicas and Sentinels of the masters that match."),
     SENTINELS(3, "2.8.4", "<master-name>", "Describes the other Sentinels that monitor a master."),
     SET(-5, "2.8.4", "<master-name> <option> <value> [<option> <value> ...]", "Changes options of a master."),
-    SIMULATE_FAILURE(-3, "3.2.0", "[CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]", "Makes this Sentinel crash during its next failover, for testing."),
+    SIMULATE_FAILURE(
+            -3,
+            "3.2.0",
+            "[CRASH-AFTER-ELECTION] [CRASH-AFTER-PROMOTION] [HELP]",
+            "Makes this Sentinel crash during its next failover, for testing."),
     SLAVES(3, "2.8.0", "<master-name>", "The old name of REPLICAS.");
 
     private final int arity;

@@ -103,8 +103,8 @@ record CommandLine(
             requireFileOfSentinel(file, lines);
             withoutData(builder);
         } else if (!lines.isEmpty()) {
-            throw new ConfigException(
-                    lines.getFirst().redactedLocation() + ": this directive is valid only in Sentinel mode; start with " + SENTINEL);
+            throw new ConfigException(lines.getFirst().redactedLocation()
+                    + ": this directive is valid only in Sentinel mode; start with " + SENTINEL);
         }
         return new CommandLine(
                 builder.settings(),

@@ -1,50 +1,27 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.server.member.Membership;
-import io.redisreplicaset.datanode.server.process.Signals;
-import io.redisreplicaset.datanode.server.process.JvmMemory;
-import io.redisreplicaset.datanode.server.process.Exit;
-import io.redisreplicaset.datanode.server.process.SystemClock;
-import io.redisreplicaset.datanode.server.sentinel.SentinelPort;
-import io.redisreplicaset.datanode.server.process.OomScore;
-import io.redisreplicaset.datanode.server.files.AclStartupLoader;
-import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
-import io.redisreplicaset.datanode.server.process.StackTraceText;
-import io.redisreplicaset.datanode.server.process.LogWriter;
-import io.redisreplicaset.datanode.server.sentinel.SentinelService;
-import io.redisreplicaset.datanode.server.process.Systemd;
-import io.redisreplicaset.datanode.server.process.StdinWatch;
-import io.redisreplicaset.datanode.server.process.AbortReport;
-import io.redisreplicaset.datanode.server.process.Watchdog;
-import io.redisreplicaset.datanode.server.member.ProfileFiles;
-import io.redisreplicaset.datanode.server.process.SystemMemory;
-import io.redisreplicaset.datanode.server.member.ProfileCommand;
-import io.redisreplicaset.datanode.server.member.NoMembership;
-import io.redisreplicaset.datanode.server.admin.Admin;
-import io.redisreplicaset.datanode.server.process.ProcessFiles;
-import io.redisreplicaset.datanode.server.process.GcTrigger;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
 
 import io.netty.buffer.PooledByteBufAllocator;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.MembershipControl;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.NullConnection;
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
-import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.aof.AofStartupLoader;
+import io.redisreplicaset.datanode.engine.aof.AppendOnlyFile;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
-import io.redisreplicaset.datanode.engine.aof.AofStartupLoader;
-import io.redisreplicaset.datanode.engine.aof.AppendOnlyFile;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
@@ -60,13 +37,36 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
-import io.redisreplicaset.datanode.transport.client.Listeners;
+import io.redisreplicaset.datanode.server.admin.Admin;
+import io.redisreplicaset.datanode.server.files.AclStartupLoader;
+import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
+import io.redisreplicaset.datanode.server.member.Membership;
+import io.redisreplicaset.datanode.server.member.NoMembership;
+import io.redisreplicaset.datanode.server.member.ProfileCommand;
+import io.redisreplicaset.datanode.server.member.ProfileFiles;
+import io.redisreplicaset.datanode.server.process.AbortReport;
+import io.redisreplicaset.datanode.server.process.Exit;
+import io.redisreplicaset.datanode.server.process.GcTrigger;
+import io.redisreplicaset.datanode.server.process.JvmMemory;
+import io.redisreplicaset.datanode.server.process.LogWriter;
+import io.redisreplicaset.datanode.server.process.OomScore;
+import io.redisreplicaset.datanode.server.process.ProcessFiles;
+import io.redisreplicaset.datanode.server.process.Signals;
+import io.redisreplicaset.datanode.server.process.StackTraceText;
+import io.redisreplicaset.datanode.server.process.StdinWatch;
+import io.redisreplicaset.datanode.server.process.SystemClock;
+import io.redisreplicaset.datanode.server.process.SystemMemory;
+import io.redisreplicaset.datanode.server.process.Systemd;
+import io.redisreplicaset.datanode.server.process.Watchdog;
+import io.redisreplicaset.datanode.server.sentinel.SentinelPort;
+import io.redisreplicaset.datanode.server.sentinel.SentinelService;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.TlsPolicy;
+import io.redisreplicaset.datanode.transport.TransportKind;
+import io.redisreplicaset.datanode.transport.client.Listeners;
 import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.SourceNetwork;
-import io.redisreplicaset.datanode.transport.TlsPolicy;
-import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,8 @@ final class DataNode {
     private final ProcessFiles files;
     private final Admin admin;
     private final Watchdog watchdog;
-    private final Optional<SentinelService> sentinel; private final Optional<SentinelPort> sentinelPort;
+    private final Optional<SentinelService> sentinel;
+    private final Optional<SentinelPort> sentinelPort;
 
     /// Acquires the data directory and binds the ports. Clients are served once [#run] is called.
     ///
@@ -123,24 +124,69 @@ final class DataNode {
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
         watchdog = new Watchdog(clock, loop::lastIterationNanos, log);
         config.onChange(Directives.WATCHDOG_MILLIS, this::watch);
-        TlsService tls = new TlsService(core.env().settings(), core.env().log(), core.diagnostics().identity(), loop);
-        AclStartupLoader.apply(core.env().settings(), core.env().log(), core.clientState().access(), line.users(), files.directory());
+        TlsService tls = new TlsService(
+                core.env().settings(), core.env().log(), core.diagnostics().identity(), loop);
+        AclStartupLoader.apply(
+                core.env().settings(), core.env().log(), core.clientState().access(), line.users(), files.directory());
         membership = Membership.configured(core, loop, files.directory());
         SetMembership set =
                 membership.map(present -> present.member().history()).orElse(SetMembership.NONE);
         disk = SnapshotDisk.withThread(loop.tasks());
-        SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
-        SnapshotScheduler scheduler = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), disk, new SnapshotThreads(), loop.tasks());
+        SnapshotLoads loads = new SnapshotLoads(
+                core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.memoryLimits(),
+                disk,
+                new SnapshotThreads(),
+                loop.tasks());
         replication = new Replication(
                 core,
-                new Replication.Ports(set, new UpstreamConnector(loop, settings), ReplicaFeed::of, scheduler, loads, disk));
-        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), scheduler, loads, replication);
+                new Replication.Ports(
+                        set, new UpstreamConnector(loop, settings), ReplicaFeed::of, scheduler, loads, disk));
+        Snapshots snapshots = new Snapshots(
+                core.env(),
+                core.diagnostics(),
+                core.dataset().state(),
+                core.writePath().aofBuffer(),
+                scheduler,
+                loads,
+                replication);
         RdbStartupLoader firstSnapshot = new RdbStartupLoader(core.env(), core.dataset(), loads, disk, exit);
         AppendOnlyFile aof = appendOnlyFile(scheduler, loads);
         aof.watchConfig(config);
-        loading = new AofStartupLoader(core.env(), core.diagnostics().stats(), core.dataset(), core.writePath().aofBuffer(), core.memoryLimits(), aof, firstSnapshot, exit);
-        shutdown = new Shutdown(core.env(), core.dataset().state(), core.dataset().loadProgress(), core.writePath(), loads, snapshots, disk, shutdownParticipants(), exit, replication::isReplica);
-        admin = new Admin(core.env(), core.diagnostics(), core.dataset(), core.writePath(), core.memoryLimits().use(), core.clientState().clients(), loop, replication, membership);
+        loading = new AofStartupLoader(
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.writePath().aofBuffer(),
+                core.memoryLimits(),
+                aof,
+                firstSnapshot,
+                exit);
+        shutdown = new Shutdown(
+                core.env(),
+                core.dataset().state(),
+                core.dataset().loadProgress(),
+                core.writePath(),
+                loads,
+                snapshots,
+                disk,
+                shutdownParticipants(),
+                exit,
+                replication::isReplica);
+        admin = new Admin(
+                core.env(),
+                core.diagnostics(),
+                core.dataset(),
+                core.writePath(),
+                core.memoryLimits().use(),
+                core.clientState().clients(),
+                loop,
+                replication,
+                membership);
         OomScore score = new OomScore(settings, log, replication::isReplica, Path.of("/proc/self/oom_score_adj"));
         config.applyAndWatch(score::applySettings, Directives.OOM_SCORE_ADJ, Directives.OOM_SCORE_ADJ_VALUES);
         DataGate gate = membership.<DataGate>map(Membership::member).orElse(DataGate.OPEN);
@@ -150,9 +196,21 @@ final class DataNode {
         membership.ifPresent(_ -> config.belongsToSet());
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SentinelService(core.env(), core.clientState().pubSub(), core.clientState().access(), loop, exit, line.file().orElseThrow(), line.sentinel().orElseThrow(), files.directory()));
-        sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core.env().settings(), core.clientState().clients(), present)); List<EventLoopTask> parts =
-                tasksInRunOrder(List.of(scheduler, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
+                : Optional.of(new SentinelService(
+                        core.env(),
+                        core.clientState().pubSub(),
+                        core.clientState().access(),
+                        loop,
+                        exit,
+                        line.file().orElseThrow(),
+                        line.sentinel().orElseThrow(),
+                        files.directory()));
+        sentinelPort = membership
+                .filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0)
+                .map(present -> new SentinelPort(
+                        core.env().settings(), core.clientState().clients(), present));
+        List<EventLoopTask> parts = tasksInRunOrder(
+                List.of(scheduler, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(
                 new ServerInfoSection(loop.kind(), line.file(), systemd),
                 tls,
@@ -169,11 +227,25 @@ final class DataNode {
                         replication,
                         snapshots,
                         config,
-                        new ProfileCommand(control, core.env().log(), core.diagnostics().runtimeChanges(), core.dataset().runtimeState(), core.clientState().access(), profiles),
+                        new ProfileCommand(
+                                control,
+                                core.env().log(),
+                                core.diagnostics().runtimeChanges(),
+                                core.dataset().runtimeState(),
+                                core.clientState().access(),
+                                profiles),
                         transfers,
                         shutdown,
-                        new NodeServerState(core.env().settings(), core.dataset().state(), core.dataset().loadProgress(), replication, snapshots, gate),
-                        parts, info, sentinelPort.map(SentinelPort::sidePort)),
+                        new NodeServerState(
+                                core.env().settings(),
+                                core.dataset().state(),
+                                core.dataset().loadProgress(),
+                                replication,
+                                snapshots,
+                                gate),
+                        parts,
+                        info,
+                        sentinelPort.map(SentinelPort::sidePort)),
                 new Client(0, new NullConnection("?:0"), 0));
         connectToEngine(snapshots);
         listeners = new Listeners(
@@ -189,14 +261,16 @@ final class DataNode {
     /// iteration.
     private List<EventLoopTask> tasksInRunOrder(List<EventLoopTask> ofData, OomScore score) {
         List<EventLoopTask> parts = new ArrayList<>(ofData);
-        membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort()))); sentinelPort.ifPresent(parts::add);
+        membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort())));
+        sentinelPort.ifPresent(parts::add);
         sentinel.ifPresent(parts::add);
         parts.addAll(List.of(
                 shutdown,
                 admin,
                 score,
                 new SystemMemory(core.memoryLimits().use(), core.env().clock().nanos())));
-        JvmMemory jvm = new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
+        JvmMemory jvm =
+                new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
         core.memoryLimits().use().process(jvm);
         parts.add(jvm);
         parts.add(new GcTrigger(Runtime.getRuntime(), core.env().clock()));
@@ -260,7 +334,11 @@ final class DataNode {
     private AppendOnlyFile appendOnlyFile(SnapshotScheduler scheduler, SnapshotLoads loads) {
         Volume volume = new SystemVolume(new DiskThread("aof-sweeper"));
         return new AppendOnlyFile(
-                core.env(), core.diagnostics().stats(), core.dataset(), core.writePath(), core.memoryLimits(),
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.writePath(),
+                core.memoryLimits(),
                 new AppendOnlyFile.Ports(
                         volume,
                         new DiskThread("aof-disk"),

@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.server.files.PasswordFile;
-import io.redisreplicaset.datanode.server.process.Daemon;
-import io.redisreplicaset.datanode.server.process.StackTraceText;
-import io.redisreplicaset.datanode.server.process.LogWriter;
-import io.redisreplicaset.datanode.server.process.Systemd;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.server.files.PasswordFile;
+import io.redisreplicaset.datanode.server.process.Daemon;
+import io.redisreplicaset.datanode.server.process.LogWriter;
+import io.redisreplicaset.datanode.server.process.StackTraceText;
+import io.redisreplicaset.datanode.server.process.Systemd;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.server;
 
-import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.aof.AofHistory;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import java.util.Optional;

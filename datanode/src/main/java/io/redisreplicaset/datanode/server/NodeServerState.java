@@ -1,17 +1,22 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.engine.state.LoadProgress;
-import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
 
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.DataGate;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 
 /// The server state (loading, role, save errors) that is checked before a command runs.
-record NodeServerState(Settings settings, DatasetState datasetState, LoadProgress loadProgress, Replication replication, Snapshots snapshots, DataGate gate)
+record NodeServerState(
+        Settings settings,
+        DatasetState datasetState,
+        LoadProgress loadProgress,
+        Replication replication,
+        Snapshots snapshots,
+        DataGate gate)
         implements ServerState {
     @Override
     public boolean isLoading() {

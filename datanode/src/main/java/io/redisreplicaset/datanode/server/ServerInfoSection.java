@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.server.process.Systemd;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.server.process.Systemd;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import java.nio.file.Path;
 import java.util.Locale;

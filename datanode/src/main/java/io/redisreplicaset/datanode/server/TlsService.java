@@ -1,27 +1,25 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.server.process.SystemMemory;
-import io.redisreplicaset.datanode.server.files.TimedFileTask;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.Certificates;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.server.files.TimedFileTask;
+import io.redisreplicaset.datanode.server.process.SystemMemory;
 import io.redisreplicaset.datanode.tls.TlsContext;
 import io.redisreplicaset.datanode.tls.TlsOptions;
 import io.redisreplicaset.datanode.tls.TlsReloader;
-import io.redisreplicaset.datanode.transport.client.Listeners;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.TlsPolicy;
+import io.redisreplicaset.datanode.transport.client.Listeners;
 import java.io.IOException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class TlsService implements InfoSource {
     private static final long POLL_MILLIS = 500;
 
-    private final Settings nodeSettings; private final NodeLog log; private final NodeIdentity identity;
+    private final Settings nodeSettings;
+    private final NodeLog log;
+    private final NodeIdentity identity;
     private final MainEventLoop loop;
     private final TimedFileTask disk = new TimedFileTask();
 
@@ -43,7 +43,9 @@ final class TlsService implements InfoSource {
 
     /// @throws ConfigException the directives or their files can't be used
     TlsService(Settings nodeSettings, NodeLog log, NodeIdentity identity, MainEventLoop loop) throws ConfigException {
-        this.nodeSettings = nodeSettings; this.log = log; this.identity = identity;
+        this.nodeSettings = nodeSettings;
+        this.log = log;
+        this.identity = identity;
         this.loop = loop;
         load();
     }
@@ -152,9 +154,8 @@ final class TlsService implements InfoSource {
                 context.expiry().getEpochSecond());
         if (!now.equals(identity.certificates())) {
             identity.certificates(now);
-            log
-                    .notice("TLS certificate " + now.own() + " is active, valid until " + context.expiry()
-                            + "; trusted authorities: " + now.authorities().size());
+            log.notice("TLS certificate " + now.own() + " is active, valid until " + context.expiry()
+                    + "; trusted authorities: " + now.authorities().size());
         }
     }
 

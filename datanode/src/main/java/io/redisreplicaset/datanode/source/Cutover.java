@@ -197,7 +197,9 @@ public final class Cutover {
 
     private Step ask(Progress held) {
         if (stage == Stage.FENCING && hasDiverged()) {
-            note = "the source's replication stream has diverged, so the set can't catch up and will" + " not block its writes again. Remove the cut-over annotation and check whether " + "the source accepts writes";
+            note = "the source's replication stream has diverged, so the set can't catch up and will"
+                    + " not block its writes again. Remove the cut-over annotation and check whether "
+                    + "the source accepts writes";
             return new Step.Wait();
         }
         Step step = switch (stage) {
@@ -242,7 +244,9 @@ public final class Cutover {
             retryOrFail("the source is a replica, and writes would continue on its master", nowNanos);
         } else if (scripts == SourceInfo.Scripts.PASS_FENCE) {
             retryOrFail(
-                    "the source has scripts, whose writes can't be blocked before Redis 7.0. Stop the" + " clients that use them and run SCRIPT FLUSH, or stop all writers and cut over " + "unfenced",
+                    "the source has scripts, whose writes can't be blocked before Redis 7.0. Stop the"
+                            + " clients that use them and run SCRIPT FLUSH, or stop all writers and cut over "
+                            + "unfenced",
                     nowNanos);
         } else if (isSurvey && mayBeFenced) {
             wasFoundClosed = true;

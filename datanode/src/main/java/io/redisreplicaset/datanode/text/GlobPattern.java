@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.text;
+
 import java.util.function.LongConsumer;
 
 /// Redis's glob patterns: `*`, `?`, `[abc]`, `[^abc]`, `[a-z]`, and `\` to escape a byte.
@@ -7,23 +8,31 @@ import java.util.function.LongConsumer;
 /// length.
 public final class GlobPattern {
     /// Comparing this many bytes takes about as long as looking up one element.
-private static final int BYTES_PER_STEP = 16;
+    private static final int BYTES_PER_STEP = 16;
 
-private static final int BYTES_PER_REPORT = 4096;
+    private static final int BYTES_PER_REPORT = 4096;
 
-private GlobPattern() {}
+    private GlobPattern() {}
 
     public static boolean matches(byte[] pattern, byte[] text) {
         return matches(pattern, text, 0, text.length, false);
     }
 
-/// @param progress receives the work done, in element lookups, and may throw to end a slow match
-public static boolean matches(byte[] pattern, byte[] text, LongConsumer progress) { progress.accept(1 + pattern.length / BYTES_PER_STEP); return matches(pattern, text, 0, text.length, false, progress); }
+    /// @param progress receives the work done, in element lookups, and may throw to end a slow match
+    public static boolean matches(byte[] pattern, byte[] text, LongConsumer progress) {
+        progress.accept(1 + pattern.length / BYTES_PER_STEP);
+        return matches(pattern, text, 0, text.length, false, progress);
+    }
 
     /// @param ignoreCase whether to compare ASCII letters case-insensitively
-    public static boolean matches(byte[] pattern, byte[] text, int offset, int length, boolean ignoreCase) { return matches(pattern, text, offset, length, ignoreCase, _ -> {}); }
+    public static boolean matches(byte[] pattern, byte[] text, int offset, int length, boolean ignoreCase) {
+        return matches(pattern, text, offset, length, ignoreCase, _ -> {});
+    }
 
-private static boolean matches(byte[] pattern, byte[] text, int offset, int length, boolean ignoreCase, LongConsumer progress) { long retriedBytes = 0; int p = 0;
+    private static boolean matches(
+            byte[] pattern, byte[] text, int offset, int length, boolean ignoreCase, LongConsumer progress) {
+        long retriedBytes = 0;
+        int p = 0;
         int t = offset;
         int end = offset + length;
         int starPattern = -1;
@@ -39,7 +48,12 @@ private static boolean matches(byte[] pattern, byte[] text, int offset, int leng
                 p = next;
                 t++;
             } else if (starPattern >= 0) {
-                retriedBytes += pattern.length - starPattern; if (retriedBytes >= BYTES_PER_REPORT) { progress.accept(retriedBytes / BYTES_PER_STEP); retriedBytes = 0; } p = starPattern;
+                retriedBytes += pattern.length - starPattern;
+                if (retriedBytes >= BYTES_PER_REPORT) {
+                    progress.accept(retriedBytes / BYTES_PER_STEP);
+                    retriedBytes = 0;
+                }
+                p = starPattern;
                 t = ++starText;
             } else {
                 return false;

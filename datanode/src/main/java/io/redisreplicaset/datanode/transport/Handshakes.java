@@ -126,7 +126,8 @@ final class Handshakes {
     void failed(Channel channel, String why) {
         log.log(
                 mayWarn() ? NodeLog.Level.WARNING : NodeLog.Level.VERBOSE,
-                "TLS failed with " + ConnectionAddresses.of(channel).remote() + ": " + why.replaceAll("\\p{Cntrl}", " "));
+                "TLS failed with " + ConnectionAddresses.of(channel).remote() + ": "
+                        + why.replaceAll("\\p{Cntrl}", " "));
     }
 
     private synchronized boolean mayWarn() {

@@ -134,8 +134,8 @@ public final class TlsInboundThrottle extends ChannelDuplexHandler {
         }
         ChannelFuture _ = ctx.write(record, sent);
         if (unsentOwnRecords > MAX_OWN_RECORDS) {
-            ctx.fireExceptionCaught(
-                    new SSLException("more than " + MAX_OWN_RECORDS + " TLS protocol records are queued because the peer is not reading"));
+            ctx.fireExceptionCaught(new SSLException("more than " + MAX_OWN_RECORDS
+                    + " TLS protocol records are queued because the peer is not reading"));
         }
     }
 

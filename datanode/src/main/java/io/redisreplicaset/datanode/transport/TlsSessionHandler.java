@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.transport;
-import io.netty.util.AttributeKey;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -13,6 +12,7 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.failure.PlainReason;
@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// Makes a TLS connection behave like a plain one for later handlers: it becomes connected and active after the
 /// handshake, it closes promptly, and bad input from the peer never counts as an internal error.
 public final class TlsSessionHandler extends ChannelDuplexHandler {
-/// Records whether a TLS client presented a certificate. Absent on plaintext connections.
-public static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY = AttributeKey.valueOf("client-security");
+    /// Records whether a TLS client presented a certificate. Absent on plaintext connections.
+    public static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY =
+            AttributeKey.valueOf("client-security");
 
     /// The timeout for writing the TLS close_notify record.
     private static final long CLOSE_NOTIFY_MILLIS = 100;

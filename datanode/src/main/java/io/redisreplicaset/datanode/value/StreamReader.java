@@ -79,7 +79,10 @@ public class StreamReader {
     /// entries.
     public boolean hasTombstonesFrom(StreamId id) {
         StreamId tombstone = highestDeletedId();
-        return length() > 0 && !tombstone.equals(StreamId.FIRST) && !tombstone.isBefore(firstId()) && !id.isAfter(tombstone);
+        return length() > 0
+                && !tombstone.equals(StreamId.FIRST)
+                && !tombstone.isBefore(firstId())
+                && !id.isAfter(tombstone);
     }
 
     /// The number of entries ever added up to `id`; [GroupReader#UNKNOWN] if it cannot be determined.

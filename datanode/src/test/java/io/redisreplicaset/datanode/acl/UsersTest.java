@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.charset.StandardCharsets;
@@ -94,8 +94,10 @@ final class CommandTableTest {
 
     @Test
     void knows_how_many_arguments_a_command_takes() {
-        CommandSpec exactly = define(CommandGroup.GENERIC, "x", 3, "1.0.0", "").container().spec();
-        CommandSpec atLeast = define(CommandGroup.GENERIC, "x", -3, "1.0.0", "").container().spec();
+        CommandSpec exactly =
+                define(CommandGroup.GENERIC, "x", 3, "1.0.0", "").container().spec();
+        CommandSpec atLeast =
+                define(CommandGroup.GENERIC, "x", -3, "1.0.0", "").container().spec();
 
         assertThat(exactly.acceptsArity(2)).isFalse();
         assertThat(exactly.acceptsArity(3)).isTrue();

@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -8,6 +7,7 @@ import io.redisreplicaset.datanode.command.MemberCommandsPage.Decision;
 import io.redisreplicaset.datanode.command.MemberCommandsPage.Row;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.family.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.MemberSettings;

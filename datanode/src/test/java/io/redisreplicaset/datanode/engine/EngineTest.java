@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -233,7 +233,8 @@ final class EngineTest {
             node.advanceTime(1);
         }
 
-        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick")).isBetween(49, 51);
+        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick"))
+                .isBetween(49, 51);
     }
 
     @Test
@@ -323,7 +324,12 @@ final class EngineTest {
     @Test
     void every_run_has_an_id_of_its_own() {
         assertThat(node.core.diagnostics().identity().runId()).matches("[0-9a-f]{40}");
-        assertThat(new EngineUnderTest(new java.util.Random(2)).core.diagnostics().identity().runId()).isNotEqualTo(node.core.diagnostics().identity().runId());
+        assertThat(new EngineUnderTest(new java.util.Random(2))
+                        .core
+                        .diagnostics()
+                        .identity()
+                        .runId())
+                .isNotEqualTo(node.core.diagnostics().identity().runId());
     }
 
     @Test

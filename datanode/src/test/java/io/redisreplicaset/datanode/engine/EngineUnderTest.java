@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -99,7 +99,8 @@ public final class EngineUnderTest {
                 dependencies.process,
                 dependencies.serverState,
                 List.of(dependencies.part),
-                List.of(), Optional.empty());
+                List.of(),
+                Optional.empty());
         Client internalClient = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
         engine = new Engine(core, commands, wiring.parts(core, fakes), internalClient);
         core.writePath().stream().enableBacklog();

@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.port.ServerState;
-import io.redisreplicaset.datanode.engine.port.ProcessControl;
-import io.redisreplicaset.datanode.engine.port.DataGate;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.SnapshotControl;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.KeyMigration;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.port.ServerState;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.RespWriter;

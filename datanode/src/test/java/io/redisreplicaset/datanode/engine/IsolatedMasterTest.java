@@ -193,7 +193,8 @@ final class IsolatedMasterTest {
         monitor.send("MONITOR");
 
         node.advance(3000);
-        assertThat(subscriber.isDisconnected() || consumer.isDisconnected() || cache.isDisconnected()).isFalse();
+        assertThat(subscriber.isDisconnected() || consumer.isDisconnected() || cache.isDisconnected())
+                .isFalse();
         node.advance(1200);
 
         assertThat(subscriber.isDisconnected()).isTrue();

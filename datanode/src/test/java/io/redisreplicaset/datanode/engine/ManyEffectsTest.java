@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.port.SetMembership;
 
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;

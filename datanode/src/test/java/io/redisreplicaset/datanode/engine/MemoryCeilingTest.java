@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

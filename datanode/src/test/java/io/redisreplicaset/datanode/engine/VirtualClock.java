@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+
 import io.redisreplicaset.datanode.engine.port.Clock;
 
 /// A clock that advances only under the test's control.

@@ -84,7 +84,8 @@ final class RespWriterTest {
     @Test
     void writes_lengths_below_and_above_those_that_it_has_ready() {
         for (int length : new int[] {511, 512, 513, 70_000}) {
-            assertSameEncoding("$" + length + "\r\n" + "x".repeat(length) + "\r\n", writer -> writer.bulk("x".repeat(length)));
+            assertSameEncoding(
+                    "$" + length + "\r\n" + "x".repeat(length) + "\r\n", writer -> writer.bulk("x".repeat(length)));
             assertSameEncoding("*" + length + "\r\n", writer -> writer.array(length));
         }
     }

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.Command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.spec.Argument;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
-import io.redisreplicaset.datanode.command.family.AllCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -111,9 +111,15 @@ final class CommandFactsTest {
 
     @Test
     void every_command_runs_or_has_subcommands_that_do() {
-        CommandTable table = AllCommands.table(); for (CommandSpec spec : table.all()) { Command command = Objects.requireNonNull(table.command(spec.name()));
-assertThat(command.handler() != null || command.hasSubcommands()).as(spec.name()).isTrue();
-assertThat(spec.subcommands().keySet()).allMatch(name -> Objects.requireNonNull(command.subcommand(name)).handler() != null);
+        CommandTable table = AllCommands.table();
+        for (CommandSpec spec : table.all()) {
+            Command command = Objects.requireNonNull(table.command(spec.name()));
+            assertThat(command.handler() != null || command.hasSubcommands())
+                    .as(spec.name())
+                    .isTrue();
+            assertThat(spec.subcommands().keySet())
+                    .allMatch(name ->
+                            Objects.requireNonNull(command.subcommand(name)).handler() != null);
         }
     }
 

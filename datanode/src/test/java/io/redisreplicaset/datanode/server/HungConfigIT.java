@@ -25,7 +25,9 @@ final class HungConfigIT {
                     .isZero();
 
             assertThat(client.callText("CONFIG", "REWRITE")).startsWith("-ERR").contains("disk I/O timed out after");
-            assertThat(client.callText("CONFIG", "REWRITE")).startsWith("-ERR").contains("timed out and is still running");
+            assertThat(client.callText("CONFIG", "REWRITE"))
+                    .startsWith("-ERR")
+                    .contains("timed out and is still running");
             assertThat(client.callText("PING")).isEqualTo("PONG");
         }
     }

@@ -54,15 +54,18 @@ public final class NodeProcess implements Server {
             int port,
             List<String> directives) {
         public static LaunchOptions in(Path directory, String... directives) {
-            return new LaunchOptions(directory, directory, Optional.empty(), List.of(), NO_LIMIT, ANY_PORT, List.of(directives));
+            return new LaunchOptions(
+                    directory, directory, Optional.empty(), List.of(), NO_LIMIT, ANY_PORT, List.of(directives));
         }
 
         public LaunchOptions withConfigFile(Path file) {
-            return new LaunchOptions(directory, logDirectory, Optional.of(file), jvmOptions, maxFileKilobytes, port, directives);
+            return new LaunchOptions(
+                    directory, logDirectory, Optional.of(file), jvmOptions, maxFileKilobytes, port, directives);
         }
 
         public LaunchOptions withJvmOptions(String... options) {
-            return new LaunchOptions(directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives);
+            return new LaunchOptions(
+                    directory, logDirectory, configFile, List.of(options), maxFileKilobytes, port, directives);
         }
 
         public LaunchOptions withFilesUpToKilobytes(long limit) {
@@ -74,7 +77,8 @@ public final class NodeProcess implements Server {
         }
 
         public LaunchOptions atPort(int wanted) {
-            return new LaunchOptions(directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives);
+            return new LaunchOptions(
+                    directory, logDirectory, configFile, jvmOptions, maxFileKilobytes, wanted, directives);
         }
     }
 

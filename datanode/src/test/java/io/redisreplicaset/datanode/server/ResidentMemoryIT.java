@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 final class ResidentMemoryIT {
     @Test
-    void info_reports_the_resident_set_size_and_not_the_heap_size(@TempDir Path directory)
-            throws IOException {
+    void info_reports_the_resident_set_size_and_not_the_heap_size(@TempDir Path directory) throws IOException {
         try (NodeProcess node = NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xms1g"))) {
             long reported = Long.parseLong(node.info("used_memory_rss"));
 

@@ -277,6 +277,7 @@ final class RuntimeStateTest {
         node.ask("CONFIG SET timeout 5");
         node.ask("CONFIG SET timeout 0");
         node.ask("ACL DELUSER app");
-        assertThat(node.coordinatorCommand("STATUS")).contains("\"runtimeSettings\", [\"masterauth\"], \"runtimeUsers\", []");
+        assertThat(node.coordinatorCommand("STATUS"))
+                .contains("\"runtimeSettings\", [\"masterauth\"], \"runtimeUsers\", []");
     }
 }

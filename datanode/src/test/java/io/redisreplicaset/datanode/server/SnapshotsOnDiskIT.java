@@ -173,7 +173,8 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void a_full_disk_keeps_the_old_file_logs_the_error_and_stops_writes() throws IOException {
-        LaunchOptions cramped = LaunchOptions.in(directory, "--save", "3600 1000000").withFilesUpToKilobytes(300);
+        LaunchOptions cramped =
+                LaunchOptions.in(directory, "--save", "3600 1000000").withFilesUpToKilobytes(300);
         try (NodeProcess node = NodeProcess.serving(cramped);
                 Jedis client = node.client()) {
             client.set("small", "1");

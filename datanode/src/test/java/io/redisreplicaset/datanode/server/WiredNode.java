@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.server;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,27 +7,27 @@ import io.netty.buffer.ByteBufUtil;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.port.DataGate;
-import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
-import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.replica.FakeUpstreams;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
-import io.redisreplicaset.datanode.engine.replica.FakeUpstreams;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
-import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -92,18 +91,34 @@ public final class WiredNode {
         runUntilIdle();
     }
 
-    private EnginePorts wire(
-            EngineCore core, EnginePorts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
+    private EnginePorts wire(EngineCore core, EnginePorts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
         Optional<ReplicaSetMember> member = set.map(
                 config -> new ReplicaSetMember(core, config, new InternalPassword(SET_PASSWORD, new Random(1))));
-        SnapshotDisk files =
-                new SnapshotDisk(disk, mainThreadTasks::add, core.diagnostics().identity().runId().hashCode() & 0xffff);
-        SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
-        SnapshotScheduler scheduler = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), files, snapshotExecutor, mainThreadTasks::add);
+        SnapshotDisk files = new SnapshotDisk(
+                disk,
+                mainThreadTasks::add,
+                core.diagnostics().identity().runId().hashCode() & 0xffff);
+        SnapshotLoads loads = new SnapshotLoads(
+                core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.memoryLimits(),
+                files,
+                snapshotExecutor,
+                mainThreadTasks::add);
         SetMembership history = member.map(ReplicaSetMember::history).orElse(SetMembership.NONE);
         Replication replication =
                 new Replication(core, new Replication.Ports(history, upstreams, Output::new, scheduler, loads, files));
-        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), scheduler, loads, replication);
+        Snapshots snapshots = new Snapshots(
+                core.env(),
+                core.diagnostics(),
+                core.dataset().state(),
+                core.writePath().aofBuffer(),
+                scheduler,
+                loads,
+                replication);
         made.add(new RealParts(replication, snapshots, member));
         List<EventLoopTask> all = new ArrayList<>(List.of(scheduler, snapshots, replication));
         member.ifPresent(all::add);
@@ -115,9 +130,16 @@ public final class WiredNode {
                 member.map(ReplicaSetMember::control).orElse(fakes.membership()),
                 fakes.migration(),
                 fakes.process(),
-                new NodeServerState(core.env().settings(), core.dataset().state(), core.dataset().loadProgress(), replication, snapshots, gate),
+                new NodeServerState(
+                        core.env().settings(),
+                        core.dataset().state(),
+                        core.dataset().loadProgress(),
+                        replication,
+                        snapshots,
+                        gate),
                 all,
-                List.of(replication), Optional.empty());
+                List.of(replication),
+                Optional.empty());
     }
 
     private void connect(ReplicaSetMember member) {
@@ -222,7 +244,8 @@ public final class WiredNode {
         List<String> voters = new ArrayList<>(List.of(otherVoters));
         voters.add(status("nodeId"));
         coordinatorCommand("FENCE set-1 " + epoch + " me");
-        assertThat(coordinatorCommand("PROMOTE set-1 " + epoch + " me " + voters.size() + " " + String.join(" ", voters)))
+        assertThat(coordinatorCommand(
+                        "PROMOTE set-1 " + epoch + " me " + voters.size() + " " + String.join(" ", voters)))
                 .doesNotStartWith("-");
     }
 

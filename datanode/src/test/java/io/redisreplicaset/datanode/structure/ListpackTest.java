@@ -50,7 +50,8 @@ final class ListpackTest {
         prepended.prepend(ascii("a"), 0, 1);
         memory.endCommand();
         assertThat(prepended.gap() + prepended.length()).isEqualTo(64);
-        assertThat(read(new ListpackReader(memory, prepended.reference(), prepended.gap()))).containsExactly("a", "b");
+        assertThat(read(new ListpackReader(memory, prepended.reference(), prepended.gap())))
+                .containsExactly("a", "b");
 
         prepended.append(ascii("c"));
 

@@ -55,7 +55,8 @@ final class AppendOnlyIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
-    void each_server_resumes_from_the_aof_directory_of_the_other(String preamble) throws IOException, InterruptedException {
+    void each_server_resumes_from_the_aof_directory_of_the_other(String preamble)
+            throws IOException, InterruptedException {
         String digest = "0".repeat(40);
         for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
             try (Server server = program.start(directory, "data", ALWAYS)) {

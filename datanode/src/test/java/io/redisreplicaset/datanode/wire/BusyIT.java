@@ -44,7 +44,8 @@ final class BusyIT {
     }
 
     private static Wire loggedIn(Wire wire) {
-        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
+        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
+                .isEqualTo("OK");
         return wire;
     }
 
@@ -94,7 +95,8 @@ final class BusyIT {
 
             client.send("DEBUG", "SLEEP", FOREVER);
             await(() -> status(operator).number("busyMs") > 500);
-            assertThat(operator.callText("REPLICASET", "FENCE", SET, "1", "test")).startsWith("-BUSY ");
+            assertThat(operator.callText("REPLICASET", "FENCE", SET, "1", "test"))
+                    .startsWith("-BUSY ");
             try (Wire lateWatcher = loggedIn(connect(node, tls, authority.sockets(pair)))) {
                 assertThat(status(lateWatcher).text("busyWith")).isEqualTo("command");
                 assertThat(lateWatcher.callText("REPLICASET", "WATCH")).isEqualTo("OK");
@@ -198,7 +200,8 @@ final class BusyIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             try (Wire client = replica.client()) {
-                assertThat(client.callText("CLIENT", "PAUSE", "3600000", "WRITE")).isEqualTo("OK");
+                assertThat(client.callText("CLIENT", "PAUSE", "3600000", "WRITE"))
+                        .isEqualTo("OK");
                 assertThat(writer.callText("SET", "a", "1")).isEqualTo("OK");
                 await(() -> probe(admin, "/readyz") == 503 && replica.number("stalledMs") >= 400);
                 assertThat(replica.status("stallReason")).isEqualTo("CLIENT PAUSE");

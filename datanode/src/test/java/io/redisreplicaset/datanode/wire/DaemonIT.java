@@ -16,7 +16,8 @@ final class DaemonIT {
     void the_command_returns_when_the_node_listens_or_reports_why_it_does_not(@TempDir Path directory)
             throws IOException {
         Path pidFile = directory.resolve("node.pid");
-        LaunchOptions options = LaunchOptions.in(directory, "--daemonize", "yes", "--pidfile", pidFile.toString(), "--save", "");
+        LaunchOptions options =
+                LaunchOptions.in(directory, "--daemonize", "yes", "--pidfile", pidFile.toString(), "--save", "");
         try (NodeProcess first = NodeProcess.started(options)) {
             assertThat(first.exitCode()).isZero();
             long pid = Long.parseLong(Files.readString(pidFile).strip());

@@ -66,7 +66,8 @@ final class FailoverIT {
         assertThat(toReplica.callText("FAILOVER")).isEqualTo("-ERR FAILOVER is not valid when server is a replica.");
         assertThat(toMaster.callText("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.");
         assertThat(toMaster.callText("FAILOVER", "TO", "host")).isEqualTo("-ERR syntax error");
-        assertThat(toMaster.callText("FAILOVER", "TIMEOUT", "0")).isEqualTo("-ERR FAILOVER timeout must be greater than 0");
+        assertThat(toMaster.callText("FAILOVER", "TIMEOUT", "0"))
+                .isEqualTo("-ERR FAILOVER timeout must be greater than 0");
         assertThat(toMaster.callText("FAILOVER", "TO", "host", "1"))
                 .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.");
         assertThat(toMaster.callText("FAILOVER", "FORCE"))

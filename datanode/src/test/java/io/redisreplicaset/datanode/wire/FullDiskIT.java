@@ -172,9 +172,9 @@ final class FullDiskIT {
     void a_full_new_disk_is_reported_at_startup() throws IOException {
         disk("kv").fill();
 
-        try (NodeProcess node = NodeProcess.started(
-                LaunchOptions.in(directory.resolve("kv"), "--replicaset-id", MemberSet.SET_ID, "--replicaset-name", "kv")
-                        .loggingTo(directory))) {
+        try (NodeProcess node = NodeProcess.started(LaunchOptions.in(
+                        directory.resolve("kv"), "--replicaset-id", MemberSet.SET_ID, "--replicaset-name", "kv")
+                .loggingTo(directory))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
                     .contains("rrs-node: can't create " + directory.resolve("kv/node.meta")
@@ -206,8 +206,9 @@ final class FullDiskIT {
     void logging_resumes_when_disk_space_is_freed() throws IOException {
         SmallDisk disk = disk("kv");
         Path log = directory.resolve("kv/node.log");
-        try (NodeProcess node = NodeProcess.started(
-                LaunchOptions.in(directory.resolve("kv"), "--logfile", log.toString()).loggingTo(directory))) {
+        try (NodeProcess node =
+                NodeProcess.started(LaunchOptions.in(directory.resolve("kv"), "--logfile", log.toString())
+                        .loggingTo(directory))) {
             Awaitility.await()
                     .until(() -> Files.exists(log) && Files.readString(log).contains("Ready to accept"));
             try (Wire client = new Wire(node.port())) {

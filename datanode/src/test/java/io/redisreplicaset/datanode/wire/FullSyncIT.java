@@ -149,9 +149,7 @@ final class FullSyncIT {
                 client.configSet("rdb-key-save-delay", "50000");
                 last.follow(relay);
                 relay.awaitLog(
-                        diskless.equals("yes")
-                                ? "Background RDB transfer started"
-                                : "Starting a disk-based full sync");
+                        diskless.equals("yes") ? "Background RDB transfer started" : "Starting a disk-based full sync");
                 relay.follow(second);
                 relay.awaitSyncedWith(second);
                 // The downstream replica has reconnected by now and is waiting.

@@ -53,7 +53,8 @@ final class HealedPartitionIT {
     void heartbeats_and_replication_resume_on_new_connections() {
         network.partition();
         try (Wire client = master.client()) {
-            assertThat(client.callText("SET", "written", "during the partition")).isEqualTo("OK");
+            assertThat(client.callText("SET", "written", "during the partition"))
+                    .isEqualTo("OK");
         }
         await("the heartbeat connection is closed").atMost(TIMEOUT).until(() -> ofMaster(CONNECTED) == 0);
         assertThat(ofMaster(HEARTBEAT_AGE_MILLIS)).isPositive();

@@ -133,8 +133,10 @@ final class HostileUpstreamIT {
             node.awaitLog(expectedError);
             Awaitility.await("it tries again").atMost(Server.TIMEOUT).until(() -> fakeUpstream.connections.get() >= 3);
             // At most one line per connection attempt, so that the log stays readable.
-            long lines =
-                    node.log().lines().filter(line -> line.contains(expectedError)).count();
+            long lines = node.log()
+                    .lines()
+                    .filter(line -> line.contains(expectedError))
+                    .count();
             assertThat(lines).isBetween(1L, (long) fakeUpstream.connections.get());
             assertThat(client.get("mine")).isEqualTo("value");
             assertThat(node.info("master_link_status")).isEqualTo("down");

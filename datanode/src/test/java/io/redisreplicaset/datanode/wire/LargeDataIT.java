@@ -187,7 +187,8 @@ final class LargeDataIT {
             // REPLICAOF waits in the socket buffer of the stopped process.
             Thread follow = Thread.ofVirtual().start(() -> replica.follow(master));
             replica.signal("CONT");
-            master.awaitLog(diskless.equals("yes") ? "Background RDB transfer started" : "Starting a disk-based full sync");
+            master.awaitLog(
+                    diskless.equals("yes") ? "Background RDB transfer started" : "Starting a disk-based full sync");
             replica.signal("STOP");
             master.awaitLog("Disconnecting timedout replica");
             // The master keeps serving clients.

@@ -92,7 +92,9 @@ final class LargeValuesIT {
                 {"EXEC"}
             }) {
                 leaf.awaitSyncedWith(master);
-                assertThat(client.callText(command).startsWith("-")).as(command[0]).isFalse();
+                assertThat(client.callText(command).startsWith("-"))
+                        .as(command[0])
+                        .isFalse();
             }
             leaf.awaitSyncedWith(master);
 

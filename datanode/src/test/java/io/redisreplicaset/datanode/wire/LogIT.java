@@ -30,7 +30,8 @@ final class LogIT {
     @Test
     void a_port_in_use_is_logged_with_the_message_of_redis(@TempDir Path directory) throws IOException {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                NodeProcess node = NodeProcess.started(LaunchOptions.in(directory).atPort(other.getLocalPort()))) {
+                NodeProcess node =
+                        NodeProcess.started(LaunchOptions.in(directory).atPort(other.getLocalPort()))) {
             assertThat(node.exitCode()).isOne();
             assertThat(node.log()).contains("# Failed listening on port " + other.getLocalPort() + " (TCP), aborting.");
         }

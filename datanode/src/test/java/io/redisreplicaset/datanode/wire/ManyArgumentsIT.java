@@ -25,7 +25,8 @@ final class ManyArgumentsIT {
             for (int piece = 1; piece <= 5; piece++) {
                 sender.sendText(ARGUMENT.repeat(1000));
                 long sent = "*1000000\r\n".length() + ARGUMENT.length() * (300_000 + piece * 1000L);
-                String line = await().until(() -> other.callText("CLIENT", "LIST", "ID", id), it -> arrived(it) == sent);
+                String line =
+                        await().until(() -> other.callText("CLIENT", "LIST", "ID", id), it -> arrived(it) == sent);
                 sizes.add(sent + field(line, "qbuf-free"));
             }
 

@@ -185,7 +185,8 @@ final class MasterPortIT {
         try (MasterPortSet cluster = new MasterPortSet(directory, 1)) {
             cluster.set.elect(1, 0);
             try (Wire plain = cluster.set.node(0).client()) {
-                assertThat(plain.callText("ACL", "SETUSER", "default", ">secret")).isEqualTo("OK");
+                assertThat(plain.callText("ACL", "SETUSER", "default", ">secret"))
+                        .isEqualTo("OK");
             }
             try (Wire other = cluster.set.node(0).client()) {
                 assertThat(other.callText("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
@@ -300,7 +301,8 @@ final class MasterPortIT {
         try (MasterPortSet cluster = new MasterPortSet(directory, 2)) {
             cluster.set.elect(1, 0);
             cluster.set.awaitSynced(0);
-            InetSocketAddress proxyAddress = new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.ports.get(1));
+            InetSocketAddress proxyAddress =
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.ports.get(1));
             List<SocketChannel> clients = new ArrayList<>(count);
             try {
                 for (int i = 0; i < count; i++) {

@@ -56,7 +56,8 @@ final class Member implements AutoCloseable {
     /// Opens a connection that is authenticated as the coordinator.
     Wire coordinator() {
         Wire wire = new Wire(port());
-        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
+        assertThat(wire.callText("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
+                .isEqualTo("OK");
         return wire;
     }
 

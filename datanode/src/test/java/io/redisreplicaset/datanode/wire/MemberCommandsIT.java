@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.MemberCommandsPage;
 import io.redisreplicaset.datanode.command.MemberCommandsPage.Decision;
 import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import java.io.IOException;

@@ -75,7 +75,10 @@ final class MigrationIT {
     /// Returns the digest plus consumer group state and functions, which DEBUG DIGEST does not cover.
     private static List<String> content(Server server) {
         try (Wire client = server.wire()) {
-            return List.of(server.digest(), client.callText("XPENDING", "stream", "group"), client.callText("FUNCTION", "LIST"));
+            return List.of(
+                    server.digest(),
+                    client.callText("XPENDING", "stream", "group"),
+                    client.callText("FUNCTION", "LIST"));
         }
     }
 

@@ -62,7 +62,8 @@ final class ProbesIT {
             awaitReady(admin, 503, "the link to the upstream is down");
             assertThat(get(admin, "/livez").status).isEqualTo(200);
             probed.fence(2, MemberSet.COORDINATOR);
-            awaitReady(admin, 503, "an election has started a later epoch: waiting for the coordinator to assign a role");
+            awaitReady(
+                    admin, 503, "an election has started a later epoch: waiting for the coordinator to assign a role");
             assertThat(get(admin, "/metrics").body)
                     .contains("rrs_node_epoch", "rrs_node_promised_epoch 2", "rrs_node_replication_offset");
         }
@@ -71,7 +72,8 @@ final class ProbesIT {
     @Test
     void the_metrics_report_memory_use_rejections_and_evictions() throws IOException {
         int admin = PeerServer.freePort();
-        LaunchOptions probed = LaunchOptions.in(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
+        LaunchOptions probed =
+                LaunchOptions.in(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
         try (Server node = NodeProcess.serving(probed);
                 Wire client = node.wire()) {
             client.callText("SET", "key", "x".repeat(100_000));

@@ -19,7 +19,8 @@ final class QuorumFsyncIT {
             set.awaitSynced(0);
             Member replica = set.node(1);
             try (Wire writer = set.node(0).client()) {
-                assertThat(writer.callText("CONFIG", "SET", "appendfsync", "no")).endsWith("every write is fsynced");
+                assertThat(writer.callText("CONFIG", "SET", "appendfsync", "no"))
+                        .endsWith("every write is fsynced");
                 replica.process().refuseWrites(true);
                 writer.send("SET", "key", "1");
                 replica.await("diskError", "File too large");

@@ -184,7 +184,8 @@ final class QuorumIT {
             try (Wire writer = set.node(0).client()) {
                 long began = System.nanoTime();
                 for (int i = 0; i < 20; i++) {
-                    assertThat(writer.callText("SET", "key", Integer.toString(i))).isEqualTo("OK");
+                    assertThat(writer.callText("SET", "key", Integer.toString(i)))
+                            .isEqualTo("OK");
                 }
                 // Each ack was forwarded immediately, not with the once-per-second ack.
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));

@@ -39,8 +39,8 @@ final class RedisConfIT {
         Path conf = Files.copy(STOCK, directory.resolve("redis.conf"));
         String[] inTheForeground = {"--daemonize", "no", "--logfile", "", "--pidfile", ""};
 
-        try (NodeProcess node =
-                        NodeProcess.serving(LaunchOptions.in(directory, inTheForeground).withConfigFile(conf));
+        try (NodeProcess node = NodeProcess.serving(
+                        LaunchOptions.in(directory, inTheForeground).withConfigFile(conf));
                 Wire wire = node.wire()) {
             assertThat(wire.callText("SET", "key", "value")).isEqualTo("OK");
             assertThat(node.log()).doesNotContain("no effect");
@@ -53,8 +53,8 @@ final class RedisConfIT {
     void the_one_of_each_release_starts_a_node(String release) throws IOException {
         Path conf = Path.of("src/test/resources/config/shipped", release + ".conf");
 
-        try (NodeProcess node =
-                        NodeProcess.serving(LaunchOptions.in(directory, "--pidfile", "").withConfigFile(conf.toAbsolutePath()));
+        try (NodeProcess node = NodeProcess.serving(
+                        LaunchOptions.in(directory, "--pidfile", "").withConfigFile(conf.toAbsolutePath()));
                 Wire wire = node.wire()) {
             assertThat(wire.callText("SET", "key", "value")).isEqualTo("OK");
             assertThat(node.log().lines().filter(line -> line.contains("no effect")))

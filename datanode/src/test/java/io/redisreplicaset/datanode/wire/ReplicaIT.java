@@ -196,7 +196,8 @@ final class ReplicaIT {
             assertThat(client.callText("ROLE")).startsWith("[slave");
             client.callText("CONFIG", "SET", "replica-serve-stale-data", "yes");
             assertThat(client.callText("GET", "key")).isEqualTo("value");
-            assertThat(client.callText("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while not connected with my master");
+            assertThat(client.callText("SYNC"))
+                    .isEqualTo("-NOMASTERLINK Can't SYNC while not connected with my master");
         }
     }
 
@@ -298,7 +299,8 @@ final class ReplicaIT {
                 Wire client = server.wire()) {
             assertThat(client.callText("REPLICAOF", "NO", "ONE")).isEqualTo("OK");
             assertThat(client.callText("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK");
-            assertThat(client.callText("REPLICAOF", "127.0.0.1", "1")).isEqualTo("OK Already connected to specified master");
+            assertThat(client.callText("REPLICAOF", "127.0.0.1", "1"))
+                    .isEqualTo("OK Already connected to specified master");
             assertThat(client.callText("REPLICAOF", "127.0.0.1", "65536")).isEqualTo("-ERR Invalid master port");
             assertThat(client.callText("REPLICAOF", "127.0.0.1", "port")).isEqualTo("-ERR Invalid master port");
             assertThat(client.callText("SLAVEOF", "no", "one")).isEqualTo("OK");
@@ -312,7 +314,8 @@ final class ReplicaIT {
                     .isEqualTo("OK");
             assertThat(client.callText("REPLCONF", "rdb-filter-only", "keys"))
                     .isEqualTo("-ERR Unsupported rdb-filter-only option: keys");
-            assertThat(client.callText("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("OK");
+            assertThat(client.callText("REPLCONF", "rdb-filter-only", "functions"))
+                    .isEqualTo("OK");
             assertThat(client.callText("WAIT", "1", "-1")).isEqualTo("-ERR timeout is negative");
             assertThat(client.callText("WAIT", "x", "1")).isEqualTo("-ERR value is not an integer or out of range");
             // REPLCONF ACK from a client that is not a replica is ignored and gets no reply.

@@ -29,7 +29,8 @@ final class SameIterationIT {
                 }
                 master.pause(0);
                 long before = master.number("offset");
-                Status fenced = inOneIteration(master, client, coordinator, "FENCE " + MemberSet.SET_ID + " 2 operator-1");
+                Status fenced =
+                        inOneIteration(master, client, coordinator, "FENCE " + MemberSet.SET_ID + " 2 operator-1");
                 // The offset that an election compares must include every acknowledged write.
                 assertThat(Long.parseLong(fenced.text("offset"))).isGreaterThan(before);
             }
@@ -37,7 +38,8 @@ final class SameIterationIT {
     }
 
     /// Sends a write and a REPLICASET command to the stopped node, so that it reads both in one event-loop iteration.
-    private static Status inOneIteration(Member node, Wire client, Wire coordinator, String command) throws IOException {
+    private static Status inOneIteration(Member node, Wire client, Wire coordinator, String command)
+            throws IOException {
         node.process().signal("STOP");
         client.sendText("SET key value\r\n");
         coordinator.sendText("REPLICASET " + command + "\r\n");

@@ -45,7 +45,8 @@ final class SentinelIT {
     private Server sentinel(String name, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(name), "requirepass " + PASSWORD + "\n" + text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        started.add(NodeProcess.serving(LaunchOptions.in(directory, "--sentinel").withConfigFile(file)));
+        started.add(
+                NodeProcess.serving(LaunchOptions.in(directory, "--sentinel").withConfigFile(file)));
         return started.getLast();
     }
 

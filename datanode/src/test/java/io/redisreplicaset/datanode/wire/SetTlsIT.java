@@ -90,7 +90,11 @@ final class SetTlsIT {
         replica.callReplicaset("FOLLOW", SET, "1", "127.0.0.1", master.port());
         await(() -> replica.callReplicaset("STATUS").text("synced").equals("1"));
         for (Node each : List.of(master, replica)) {
-            await(() -> each.callReplicaset("STATUS").rows("peers").getFirst().get(3).equals("1"));
+            await(() -> each.callReplicaset("STATUS")
+                    .rows("peers")
+                    .getFirst()
+                    .get(3)
+                    .equals("1"));
         }
     }
 
@@ -141,8 +145,8 @@ final class SetTlsIT {
             // One connection for replication and one for the client.
             await(() -> connectionsOf(to) == before + 2);
             from.callReplicaset("PAUSE", SET, "60000");
-            await(() ->
-                    to.callReplicaset("STATUS").number("offset") == from.callReplicaset("STATUS").number("offset"));
+            await(() -> to.callReplicaset("STATUS").number("offset")
+                    == from.callReplicaset("STATUS").number("offset"));
             client.send("INCR", "n");
 
             from.callReplicaset("FENCE", SET, "2", "test");
@@ -184,7 +188,8 @@ final class SetTlsIT {
             assertThat(client.readText()).isEqualTo(large);
             assertThat(plain.callText("STRLEN", "k")).isEqualTo("1000000");
             await(() -> reader.callText("STRLEN", "k").equals("1000000"));
-            await(() -> asker.callText("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv").contains(master.port()));
+            await(() ->
+                    asker.callText("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv").contains(master.port()));
         }
         assertThat(master.callReplicaset("STATUS").text("tlsCertificate"))
                 .isEqualTo(ofMaster.equals("no") ? "" : pair.fingerprint());

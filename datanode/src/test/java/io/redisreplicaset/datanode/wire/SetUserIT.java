@@ -127,8 +127,8 @@ final class SetUserIT {
                 directory, "--replicaset-id", "set", "--replicaset-name", "kv-0", "--replicaset-password-file", ""))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
-                    .contains(
-                            "replicaset-password-file: required with replicaset-id. Set it to a file with the" + " password that the coordinator and peers log in with");
+                    .contains("replicaset-password-file: required with replicaset-id. Set it to a file with the"
+                            + " password that the coordinator and peers log in with");
         }
     }
 
@@ -141,7 +141,8 @@ final class SetUserIT {
             set.elect(1, 0);
             client.callText("AUTH", CLIENTS);
             replica.callText("CONFIG", "SET", "masterauth", CLIENTS);
-            replica.callText("REPLICAOF", "127.0.0.1", Integer.toString(set.node(0).port()));
+            replica.callText(
+                    "REPLICAOF", "127.0.0.1", Integer.toString(set.node(0).port()));
             client.callText("SET", "key", "value");
             assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
             assertThat(replica.callText("GET", "key")).isEqualTo("value");

@@ -54,7 +54,8 @@ final class SmallPodIT {
         String value = "x".repeat(12_000_000);
         assertReplicated(client -> {
             for (int i = 0; i < 2; i++) {
-                assertThat(client.callText("SET", "expiring", value, "EX", "10000")).isEqualTo("OK");
+                assertThat(client.callText("SET", "expiring", value, "EX", "10000"))
+                        .isEqualTo("OK");
                 assertThat(client.callText("WAIT", "1", "0")).isEqualTo("1");
             }
         });
@@ -63,7 +64,8 @@ final class SmallPodIT {
     @Test
     void a_script_that_changes_all_that_it_may_is_replicated() throws IOException {
         String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
-        assertReplicated(client -> assertThat(client.callText("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
+        assertReplicated(client ->
+                assertThat(client.callText("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
     }
 
     @Test
@@ -100,7 +102,8 @@ final class SmallPodIT {
                 Wire client = new Wire(node.port())) {
             assertThat(client.callText("EVAL", greedy, "0")).contains("not enough memory");
 
-            assertThat(client.callText("EVAL", "return #string.rep('x', 1000)", "0")).isEqualTo("1000");
+            assertThat(client.callText("EVAL", "return #string.rep('x', 1000)", "0"))
+                    .isEqualTo("1000");
         }
     }
 
@@ -127,7 +130,8 @@ final class SmallPodIT {
         assertReplicated(client -> {
             assertThat(client.callText("XADD", "stream", "1-1", "field", element + element))
                     .startsWith("-OOM 'xadd' is limited to");
-            assertThat(client.callText("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
+            assertThat(client.callText("XADD", "stream", "1-1", "field", element))
+                    .isEqualTo("1-1");
         });
     }
 

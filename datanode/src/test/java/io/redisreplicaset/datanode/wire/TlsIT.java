@@ -123,7 +123,8 @@ final class TlsIT {
     @Test
     void a_small_heap_lowers_maxclients_and_stalled_handshakes_give_way() throws IOException {
         int port = PeerServer.freePort();
-        started.add(NodeProcess.serving(LaunchOptions.in(directory, directives(port)).withJvmOptions("-Xmx48m")));
+        started.add(NodeProcess.serving(
+                LaunchOptions.in(directory, directives(port)).withJvmOptions("-Xmx48m")));
         Secured node = new Secured(started.getLast(), port);
         node.callText("CONFIG", "SET", "loglevel", "verbose");
         List<Wire> stalled = new ArrayList<>();
@@ -292,7 +293,8 @@ final class TlsIT {
     @Test
     void a_node_loads_nothing_of_tls_until_it_is_turned_on() throws IOException {
         Path classes = directory.resolve("classes.log");
-        started.add(NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xlog:class+init:file=" + classes)));
+        started.add(
+                NodeProcess.serving(LaunchOptions.in(directory).withJvmOptions("-Xlog:class+init:file=" + classes)));
         Secured node = new Secured(started.getLast(), PeerServer.freePort());
         assertThat(node.callText("INFO")).doesNotContain("tls_");
         assertThat(Files.readAllLines(classes))

@@ -69,7 +69,8 @@ final class UnnoticedSwitchoverIT {
                 "--replicaset-durability=quorum",
                 "--replicaset-isolation-timeout=30000",
                 "--replicaset-quorum-timeout=30000");
-        String[] directives = Stream.concat(longTimeouts.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
+        String[] directives = Stream.concat(
+                        longTimeouts.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
                 .toArray(String[]::new);
         MasterPortSet cluster = new MasterPortSet(directory, 3, directives);
         cluster.awaitHeartbeats();
@@ -179,7 +180,9 @@ final class UnnoticedSwitchoverIT {
             await(() -> received.contains(published));
             assertThat(List.copyOf(received))
                     .isEqualTo(LongStream.rangeClosed(1, published).boxed().toList());
-            assertThat(cluster.proxiedClients(2)).as("no way has grown by a node").isZero();
+            assertThat(cluster.proxiedClients(2))
+                    .as("no way has grown by a node")
+                    .isZero();
         }
     }
 

@@ -67,7 +67,10 @@ final class AuthRules {
     private void aclRules(String field, @Nullable String rules) {
         if (!fits(rules, Bounds.USER_RULES_CHARS, AuthSpec.User.RULES_REGEX)) {
             // Do not echo the ACL rules in the error, because they may contain a password.
-            problem(field, "ACL rules for keys, channels and commands, separated by single spaces", "an invalid value (hidden, since it may contain a password)");
+            problem(
+                    field,
+                    "ACL rules for keys, channels and commands, separated by single spaces",
+                    "an invalid value (hidden, since it may contain a password)");
         }
     }
 

@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// `spec.auth`: the client password, its rotation, and ACL users.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuthSpec(
-        @JsonPropertyDescription(
-                "A Secret in the same namespace that holds the password. Default: the operator " + "creates <set>-auth. The reference cannot be changed once the set has started. To" + " rotate the password, change it in the Secret.")
+        @JsonPropertyDescription("A Secret in the same namespace that holds the password. Default: the operator "
+                + "creates <set>-auth. The reference cannot be changed once the set has started. To"
+                + " rotate the password, change it in the Secret.")
         @Nullable
         SecretRef secretRef,
 
-        @JsonPropertyDescription(
-                "How long an application's old password stays valid after all data nodes accept " + "the new one. Default: 3600.")
+        @JsonPropertyDescription("How long an application's old password stays valid after all data nodes accept "
+                + "the new one. Default: 3600.")
         @Min(0)
         @Max(Bounds.MAX_ROTATION_GRACE_SECONDS)
         @Nullable
@@ -63,8 +64,8 @@ public record AuthSpec(
             @Nullable
             String rules,
 
-            @JsonPropertyDescription("If true, every client that can reach the set is logged in as the user `default`," + " without a"
-                    + " password. All other users still need theirs. Default: false.")
+            @JsonPropertyDescription("If true, every client that can reach the set is logged in as the user `default`,"
+                    + " without a" + " password. All other users still need theirs. Default: false.")
             @Nullable
             Boolean passwordless) {}
 
@@ -80,9 +81,8 @@ public record AuthSpec(
             @Pattern(User.NAME_REGEX)
             String name,
 
-            @JsonPropertyDescription(
-                    "Rules for keys, channels and commands in ACL SETUSER syntax, for example " + "`~cart:* +@read`."
-                            + " No passwords.")
+            @JsonPropertyDescription("Rules for keys, channels and commands in ACL SETUSER syntax, for example "
+                    + "`~cart:* +@read`." + " No passwords.")
             @Required
             @Size(min = 1, max = Bounds.USER_RULES_CHARS)
             @Pattern(User.RULES_REGEX)

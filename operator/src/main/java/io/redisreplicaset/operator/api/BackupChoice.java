@@ -14,13 +14,16 @@ import org.jspecify.annotations.Nullable;
                 + " : has(self.store) && has(self.path)",
         message = "has either name alone, or store and path")
 public record BackupChoice(
-        @JsonPropertyDescription("A RedisReplicaSetBackup in the same namespace. The set waits until that backup " + "has completed.")
+        @JsonPropertyDescription(
+                "A RedisReplicaSetBackup in the same namespace. The set waits until that backup " + "has completed.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Pattern(NameSyntax.OBJECT_REGEX)
         @Nullable
         String name,
 
-        @JsonPropertyDescription("The bucket or PVC that holds the backup. Use it with path instead of name, for " + "example to restore in another cluster.") @Nullable
+        @JsonPropertyDescription("The bucket or PVC that holds the backup. Use it with path instead of name, for "
+                + "example to restore in another cluster.")
+        @Nullable
         BackupStore store,
 
         @JsonPropertyDescription("The backup's full path in the bucket or PVC, including the prefix.")

@@ -19,9 +19,7 @@ public record BackupCondition(
         @JsonPropertyDescription("The backup's phase.") @Required @Size(max = SetCondition.MAX_REASON_CHARS)
         String reason,
 
-        @JsonPropertyDescription("A human-readable explanation.")
-        @Required
-        @Size(max = SetCondition.MAX_MESSAGE_CHARS)
+        @JsonPropertyDescription("A human-readable explanation.") @Required @Size(max = SetCondition.MAX_MESSAGE_CHARS)
         String message,
 
         @JsonPropertyDescription("When the phase last changed.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)

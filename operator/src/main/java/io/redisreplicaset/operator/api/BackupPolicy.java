@@ -23,8 +23,8 @@ public record BackupPolicy(
         @Nullable
         String schedule,
 
-        @JsonPropertyDescription(
-                "The number of completed scheduled backups to keep; older ones are deleted from " + "the store. On-demand backups are never deleted. Default: 7.")
+        @JsonPropertyDescription("The number of completed scheduled backups to keep; older ones are deleted from "
+                + "the store. On-demand backups are never deleted. Default: 7.")
         @Min(1)
         @Max(BackupRules.MAX_KEEP)
         @Nullable

@@ -20,7 +20,8 @@ public record BackupSpec(
         @Pattern(SetName.REGEX)
         String setName,
 
-        @JsonPropertyDescription("The bucket or PVC that stores the backup. Default: spec.backup.store of the set.") @Nullable
+        @JsonPropertyDescription("The bucket or PVC that stores the backup. Default: spec.backup.store of the set.")
+        @Nullable
         BackupStore store,
 
         @JsonPropertyDescription("Labels and annotations of this backup's Jobs and their pods. They override"

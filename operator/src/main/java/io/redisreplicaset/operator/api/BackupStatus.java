@@ -58,7 +58,8 @@ public record BackupStatus(
         @Nullable
         String sha256,
 
-        @JsonPropertyDescription("The Completed condition, for kubectl wait.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
+        @JsonPropertyDescription("The Completed condition, for kubectl wait.")
+        @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
         List<BackupCondition> conditions) {
 
     /// The status of a backup that has not been reconciled yet.

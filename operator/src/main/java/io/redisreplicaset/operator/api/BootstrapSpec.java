@@ -5,6 +5,7 @@ import io.fabric8.generator.annotation.Required;
 
 /// `spec.bootstrap`: the backup that a new replica set is restored from.
 public record BootstrapSpec(
-        @JsonPropertyDescription("The backup to restore into a new set. The set has no master until the restore " + "completes.")
+        @JsonPropertyDescription(
+                "The backup to restore into a new set. The set has no master until the restore " + "completes.")
         @Required
         BackupChoice fromBackup) {}

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// [RedisReplicaSetSpec#isolation()].
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FailoverSpec(
-        @JsonPropertyDescription(
-                "Whether a failed master is replaced automatically. When false the set waits for " + "its master to return.")
+        @JsonPropertyDescription("Whether a failed master is replaced automatically. When false the set waits for "
+                + "its master to return.")
         @Default("true")
         boolean enabled,
 
-        @JsonPropertyDescription(
-                "How long a node may be unresponsive before its peers report it down. A closed " + "connection counts at once.")
+        @JsonPropertyDescription("How long a node may be unresponsive before its peers report it down. A closed "
+                + "connection counts at once.")
         @Default("2000")
         @Min(Bounds.MIN_TIMEOUT_MILLIS)
         @Max(Bounds.MAX_TIMEOUT_MILLIS)
@@ -26,13 +26,14 @@ public record FailoverSpec(
         @JsonPropertyDescription(
                 "What a master does when it cannot reach a majority of its set. CloseWrites " + "refuses reads and"
                         + " writes after the isolation timeout, which bounds what a partition can lose, and has no"
-                        + " effect with fewer than three voters; KeepWriting keeps serving. Default: " + "CloseWrites from three"
+                        + " effect with fewer than three voters; KeepWriting keeps serving. Default: "
+                        + "CloseWrites from three"
                         + " replicas up, KeepWriting below.")
         @Nullable
         Isolation isolation,
 
-        @JsonPropertyDescription("How long a master that cannot reach a majority still executes reads and writes. " + "Default:"
-                + " detectionTimeoutMillis.")
+        @JsonPropertyDescription("How long a master that cannot reach a majority still executes reads and writes. "
+                + "Default:" + " detectionTimeoutMillis.")
         @Min(Bounds.MIN_TIMEOUT_MILLIS)
         @Max(Bounds.MAX_TIMEOUT_MILLIS)
         @Nullable

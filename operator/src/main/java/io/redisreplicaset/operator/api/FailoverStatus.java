@@ -20,7 +20,8 @@ public record FailoverStatus(
         @JsonPropertyDescription("The epoch that this attempt has reserved.") @Required
         long epoch,
 
-        @JsonPropertyDescription("ID of the operator process that runs this election. No other process may use its" + " votes.")
+        @JsonPropertyDescription(
+                "ID of the operator process that runs this election. No other process may use its" + " votes.")
         @Required
         @Size(min = 1, max = 128)
         String coordinator,
@@ -49,8 +50,8 @@ public record FailoverStatus(
         @JsonPropertyDescription("Why the change was started.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
         String reason,
 
-        @JsonPropertyDescription(
-                "How long the old master had been unresponsive when it was declared down, in " + "milliseconds; -1 if unknown.")
+        @JsonPropertyDescription("How long the old master had been unresponsive when it was declared down, in "
+                + "milliseconds; -1 if unknown.")
         @Required
         long detectMillis,
 

@@ -18,7 +18,9 @@ public record LastDataLossStatus(
         @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
         String how,
 
-        @JsonPropertyDescription("When the data loss was recorded.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @JsonPropertyDescription("When the data loss was recorded.")
+        @Required
+        @JsonFormat(shape = JsonFormat.Shape.STRING)
         Instant at) {
 
     public LastDataLossStatus {

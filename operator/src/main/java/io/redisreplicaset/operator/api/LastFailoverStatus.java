@@ -19,16 +19,18 @@ public record LastFailoverStatus(
         @JsonPropertyDescription("Name of the new master.") @Required @Size(min = 1, max = 63)
         String to,
 
-        @JsonPropertyDescription("Why the master changed.") @Required @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
+        @JsonPropertyDescription("Why the master changed.")
+        @Required
+        @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
         String reason,
 
-        @JsonPropertyDescription(
-                "Milliseconds from when the old master was last seen alive until it was declared " + "down; -1 if unknown.")
+        @JsonPropertyDescription("Milliseconds from when the old master was last seen alive until it was declared "
+                + "down; -1 if unknown.")
         @Required
         long detectMillis,
 
-        @JsonPropertyDescription(
-                "Milliseconds from when the old master was last seen alive until the new one " + "accepted writes; -1 if unknown.")
+        @JsonPropertyDescription("Milliseconds from when the old master was last seen alive until the new one "
+                + "accepted writes; -1 if unknown.")
         @Required
         long totalMillis,
 

@@ -38,9 +38,8 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".fromVolumeSnapshot",
         message = "needs persistence.enabled, and is a DNS name in lower case")
 public record PersistenceSpec(
-        @JsonPropertyDescription(
-                "Whether each node keeps its data on its own PVC. When false the data lives in an" + " emptyDir and"
-                        + " is deleted with the pod. Cannot be changed once the set has started.")
+        @JsonPropertyDescription("Whether each node keeps its data on its own PVC. When false the data lives in an"
+                + " emptyDir and" + " is deleted with the pod. Cannot be changed once the set has started.")
         @Default("false")
         boolean enabled,
 
@@ -49,15 +48,14 @@ public record PersistenceSpec(
         @Nullable
         Quantity size,
 
-        @JsonPropertyDescription(
-                "StorageClass of the volumes. Default: the cluster's default class. A change " + "applies to new PVCs"
-                        + " and to those that have no volume yet.")
+        @JsonPropertyDescription("StorageClass of the volumes. Default: the cluster's default class. A change "
+                + "applies to new PVCs" + " and to those that have no volume yet.")
         @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String storageClassName,
 
-        @JsonPropertyDescription(
-                "What happens to a volume when its node or the set is deleted: Retain keeps it, " + "Delete removes it.")
+        @JsonPropertyDescription("What happens to a volume when its node or the set is deleted: Retain keeps it, "
+                + "Delete removes it.")
         @Default("Retain")
         ReclaimPolicy reclaimPolicy,
 
@@ -72,8 +70,8 @@ public record PersistenceSpec(
         @Nullable
         String volumeSnapshotClassName,
 
-        @JsonPropertyDescription(
-                "A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set" + " has already started or finds retained volumes.")
+        @JsonPropertyDescription("A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set"
+                + " has already started or finds retained volumes.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String fromVolumeSnapshot) {}

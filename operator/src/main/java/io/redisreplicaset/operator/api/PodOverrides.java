@@ -96,19 +96,22 @@ public record PodOverrides(
         @JsonPropertyDescription("The scheduler that places the pods.") @Size(max = Bounds.OBJECT_NAME_CHARS) @Nullable
         String schedulerName,
 
-        @JsonPropertyDescription("Names of the image pull Secrets.")
-        @Size(max = Bounds.LIST_ENTRIES)
+        @JsonPropertyDescription("Names of the image pull Secrets.") @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> imagePullSecrets,
 
-        @JsonPropertyDescription("Sidecar containers, as in a pod. They may mount the volume password, and the " + "volume data read-only. The default securityContext is the data node's restricted" + " one. Privileges, root and hostPort are not allowed.")
+        @JsonPropertyDescription("Sidecar containers, as in a pod. They may mount the volume password, and the "
+                + "volume data read-only. The default securityContext is the data node's restricted"
+                + " one. Privileges, root and hostPort are not allowed.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> containers,
 
-        @JsonPropertyDescription("Init containers, as in a pod, with the same restrictions as containers. With " + "restartPolicy Always they are native sidecars, which stop after the data node.")
+        @JsonPropertyDescription("Init containers, as in a pod, with the same restrictions as containers. With "
+                + "restartPolicy Always they are native sidecars, which stop after the data node.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> initContainers,
 
-        @JsonPropertyDescription("Additional volumes, as in a pod. hostPath is not allowed.") @Size(max = Bounds.LIST_ENTRIES)
+        @JsonPropertyDescription("Additional volumes, as in a pod. hostPath is not allowed.")
+        @Size(max = Bounds.LIST_ENTRIES)
         List<Volume> volumes,
 
         @JsonPropertyDescription("Where the node's container mounts those volumes.") @Size(max = Bounds.LIST_ENTRIES)

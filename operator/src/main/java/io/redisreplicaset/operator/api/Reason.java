@@ -4,9 +4,11 @@ package io.redisreplicaset.operator.api;
 /// they never disagree.
 public enum Reason {
     MASTER_ELECTED("MasterElected", Severity.NORMAL, "A master was elected for a new or restarted set."),
-    MASTER_SUSPECTED("MasterSuspected", Severity.WARNING, "The master may be down, but too few signals agree for a failover."),
+    MASTER_SUSPECTED(
+            "MasterSuspected", Severity.WARNING, "The master may be down, but too few signals agree for a failover."),
     FAILOVER_STARTED("FailoverStarted", Severity.WARNING, "The master is down; an election has started."),
-    FAILOVER_TARGET_SELECTED("FailoverTargetSelected", Severity.NORMAL, "The most up-to-date node was selected for promotion."),
+    FAILOVER_TARGET_SELECTED(
+            "FailoverTargetSelected", Severity.NORMAL, "The most up-to-date node was selected for promotion."),
     FAILOVER_COMPLETED("FailoverCompleted", Severity.NORMAL, "The new master accepts writes."),
     FAILOVER_TIMED("FailoverTimed", Severity.NORMAL, "How long each stage of a failover or switchover took."),
     FAILOVER_ABORTED("FailoverAborted", Severity.WARNING, "This attempt ended without a new master."),
@@ -15,16 +17,12 @@ public enum Reason {
             "EpochsSkipped", Severity.NORMAL, "The epoch jumps by 1,000, past any that a silent data node may know."),
     SWITCHOVER_STARTED("SwitchoverStarted", Severity.NORMAL, "A planned change of master begins."),
     SWITCHOVER_COMPLETED("SwitchoverCompleted", Severity.NORMAL, "The planned change of master is done."),
-    SWITCHOVER_FAILED(
-            "SwitchoverFailed", Severity.WARNING, "The switchover was aborted; no write was lost."),
+    SWITCHOVER_FAILED("SwitchoverFailed", Severity.WARNING, "The switchover was aborted; no write was lost."),
     NODE_FENCED("NodeFenced", Severity.NORMAL, "A node voted in a later epoch and no longer accepts writes."),
     NODE_CREATED("NodeCreated", Severity.NORMAL, "A node was created."),
     NODE_REPLACED("NodeReplaced", Severity.NORMAL, "A node came back on a new, empty disk."),
     NODE_RESTARTED("NodeRestarted", Severity.WARNING, "A data node's process has restarted."),
-    NODE_FAILED(
-            "NodeFailed",
-            Severity.WARNING,
-            "A data node's process exited or cannot start; it is restarted."),
+    NODE_FAILED("NodeFailed", Severity.WARNING, "A data node's process exited or cannot start; it is restarted."),
     VOLUMES_INHERITED(
             "VolumesInherited", Severity.NORMAL, "The set reuses the PVCs of an earlier set with the same name."),
     PODS_ADOPTED("PodsAdopted", Severity.NORMAL, "The set continues with pods that had no owner."),
@@ -47,47 +45,49 @@ public enum Reason {
     REPLICA_REPOINTED("ReplicaRepointed", Severity.NORMAL, "A replica was assigned an upstream."),
     VOTERS_CHANGED("VotersChanged", Severity.NORMAL, "A node became, or stopped being, a voter."),
     ROLLING_UPDATE_STARTED("RollingUpdateStarted", Severity.NORMAL, "Nodes are replaced one by one, the master last."),
-    ROLLING_UPDATE_HALTED("RollingUpdateHalted", Severity.WARNING, "The rolling update has stopped; the message gives the cause."),
+    ROLLING_UPDATE_HALTED(
+            "RollingUpdateHalted", Severity.WARNING, "The rolling update has stopped; the message gives the cause."),
     ROLLING_UPDATE_COMPLETED("RollingUpdateCompleted", Severity.NORMAL, "All nodes are at the current revision."),
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
     SPEC_REJECTED("SpecRejected", Severity.WARNING, "The spec is not valid; nothing was touched."),
-    CONFIG_APPLIED(
-            "ConfigApplied",
-            Severity.NORMAL,
-            "A change of the configuration or of a user was applied."),
-    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "The node that tested a change rejected it; it was applied to no node."),
+    CONFIG_APPLIED("ConfigApplied", Severity.NORMAL, "A change of the configuration or of a user was applied."),
+    CONFIG_REJECTED(
+            "ConfigRejected",
+            Severity.WARNING,
+            "The node that tested a change rejected it; it was applied to no node."),
     RUNTIME_CHANGE_DETECTED(
             "RuntimeChangeDetected",
             Severity.WARNING,
             "A client changed a setting or user on the master; put it into the spec, or a change of master drops it."),
     RESTART_REQUIRED(
             "RestartRequired", Severity.NORMAL, "A change cannot be made on running nodes; they are replaced."),
-    SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes accept a new password, or no longer accept an old one."),
+    SECRET_ROTATED(
+            "SecretRotated", Severity.NORMAL, "The nodes accept a new password, or no longer accept an old one."),
     CERTIFICATE_RENEWED(
             "CertificateRenewed", Severity.NORMAL, "The nodes receive a new certificate or new trusted CAs."),
     CERTIFICATE_REJECTED(
             "CertificateRejected",
             Severity.WARNING,
             "A TLS Secret is missing or invalid; the nodes keep their certificate."),
-    CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "Less than 1/6 of the certificate's lifetime remains."),
+    CERTIFICATE_EXPIRING(
+            "CertificateExpiring", Severity.WARNING, "Less than 1/6 of the certificate's lifetime remains."),
     BACKUP_STARTED("BackupStarted", Severity.NORMAL, "A backup attempt has started."),
     BACKUP_INTERRUPTED("BackupInterrupted", Severity.WARNING, "A backup attempt failed and will be retried."),
     BACKUP_COMPLETED("BackupCompleted", Severity.NORMAL, "A backup and its checksum are in the store."),
     BACKUP_FAILED("BackupFailed", Severity.WARNING, "A backup failed and will not be retried."),
     BACKUP_REMOVED("BackupRemoved", Severity.NORMAL, "Retention has removed a backup."),
     BACKUP_NOT_REMOVED(
-            "BackupNotRemoved", Severity.WARNING, "An expired backup could not be deleted; the deletion is retried hourly."),
+            "BackupNotRemoved",
+            Severity.WARNING,
+            "An expired backup could not be deleted; the deletion is retried hourly."),
     RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup."),
     RESTORE_BLOCKED(
             "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
     RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),
     RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set was restored from a backup."),
     SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set is syncing or replicating from its source."),
-    SOURCE_FAILING(
-            "SourceFailing",
-            Severity.WARNING,
-            "Replication from the source fails and is being retried."),
+    SOURCE_FAILING("SourceFailing", Severity.WARNING, "Replication from the source fails and is being retried."),
     SOURCE_REFUSED(
             "SourceRefused",
             Severity.WARNING,
@@ -107,7 +107,9 @@ public enum Reason {
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
     VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A PVC is being expanded; the others wait for it."),
     VOLUME_DELETING(
-            "VolumeDeleting", Severity.WARNING, "A PVC in use is being deleted; its data is lost when its pod is deleted."),
+            "VolumeDeleting",
+            Severity.WARNING,
+            "A PVC in use is being deleted; its data is lost when its pod is deleted."),
     VOLUME_RECREATED(
             "VolumeRecreated",
             Severity.NORMAL,

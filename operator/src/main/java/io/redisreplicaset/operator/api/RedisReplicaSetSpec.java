@@ -90,10 +90,10 @@ public record RedisReplicaSetSpec(
         @JsonPropertyDescription("When the image is pulled. Default: IfNotPresent.") @Nullable
         ImagePullPolicy imagePullPolicy,
 
-        @JsonPropertyDescription(
-                "When a write is acknowledged. Async: at once, as Redis does. Quorum: once a " + "majority of the nodes holds the"
-                        + " write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority"
-                        + " has it on disk, so that no power cut can lose it either; needs persistence too.")
+        @JsonPropertyDescription("When a write is acknowledged. Async: at once, as Redis does. Quorum: once a "
+                + "majority of the nodes holds the"
+                + " write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority"
+                + " has it on disk, so that no power cut can lose it either; needs persistence too.")
         @Default("Async")
         Durability durability,
 
@@ -117,12 +117,14 @@ public record RedisReplicaSetSpec(
         @JsonPropertyDescription("Passwords and users.") @Nullable
         AuthSpec auth,
 
-        @JsonPropertyDescription("TLS for clients, between the nodes and from the operator; {} is enough. Enabling" + " or disabling it on a running set takes three rolling updates. Certificates " + "change without a restart.")
+        @JsonPropertyDescription("TLS for clients, between the nodes and from the operator; {} is enough. Enabling"
+                + " or disabling it on a running set takes three rolling updates. Certificates "
+                + "change without a restart.")
         @Nullable
         TlsSpec tls,
 
-        @JsonPropertyDescription(
-                "A Redis, a Valkey or another set to replicate from. This set is read-only until " + "the annotation redisreplicaset.io/cutover. Existing data is replaced only after " + "approval.")
+        @JsonPropertyDescription("A Redis, a Valkey or another set to replicate from. This set is read-only until "
+                + "the annotation redisreplicaset.io/cutover. Existing data is replaced only after " + "approval.")
         @Nullable
         SourceSpec source,
 
@@ -151,19 +153,18 @@ public record RedisReplicaSetSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.ANNOTATION_VALUE_CHARS) String> podAnnotations,
 
-        @JsonPropertyDescription(
-                "How long a terminating data node may take to switch over and save its data.")
+        @JsonPropertyDescription("How long a terminating data node may take to switch over and save its data.")
         @Default("30")
         @Min(Bounds.MIN_GRACE_SECONDS)
         @Max(Bounds.MAX_GRACE_SECONDS)
         int terminationGracePeriodSeconds,
 
-        @JsonPropertyDescription(
-                "Suspends reconciliation: no failover, no repair and no other change.")
+        @JsonPropertyDescription("Suspends reconciliation: no failover, no repair and no other change.")
         @Default("false")
         boolean paused,
 
-        @JsonPropertyDescription("When true all data nodes save and shut down, the master first; PVCs, Services " + "and Secrets are kept. False restarts the set with its data. Requires " + "persistence.")
+        @JsonPropertyDescription("When true all data nodes save and shut down, the master first; PVCs, Services "
+                + "and Secrets are kept. False restarts the set with its data. Requires " + "persistence.")
         @Default("false")
         boolean hibernated,
 

@@ -67,8 +67,8 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The data nodes that vote in elections and count towards the write quorum.") @Nullable
         VoterGroupStatus voters,
 
-        @JsonPropertyDescription(
-                "New voters that are not yet known to be committed. Until they are, an election " + "needs a quorum of both the old and the new voters.")
+        @JsonPropertyDescription("New voters that are not yet known to be committed. Until they are, an election "
+                + "needs a quorum of both the old and the new voters.")
         @Nullable
         VoterGroupStatus unfinishedVoters,
 
@@ -81,13 +81,13 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("Number of changes of master so far.")
         int failovers,
 
-        @JsonPropertyDescription(
-                "The last time that the set continued after losing data, for example by " + "allow-data-loss or because a cache lost all its disks.")
+        @JsonPropertyDescription("The last time that the set continued after losing data, for example by "
+                + "allow-data-loss or because a cache lost all its disks.")
         @Nullable
         LastDataLossStatus lastDataLoss,
 
-        @JsonPropertyDescription(
-                "The image that the set runs, also used for re-created pods. The default image of" + " a newer operator replaces it by a rolling update.")
+        @JsonPropertyDescription("The image that the set runs, also used for re-created pods. The default image of"
+                + " a newer operator replaces it by a rolling update.")
         @Size(max = Bounds.IMAGE_CHARS)
         @Nullable
         String image,
@@ -111,8 +111,7 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("TLS mode and certificate of the data nodes, if they have one.") @Nullable
         TlsStatus tls,
 
-        @JsonPropertyDescription("State of replication from spec.source, or of a cut-over to another set.")
-        @Nullable
+        @JsonPropertyDescription("State of replication from spec.source, or of a cut-over to another set.") @Nullable
         SourceStatus source,
 
         @JsonPropertyDescription("The data nodes, by name.") @Size(max = MAX_NODES)

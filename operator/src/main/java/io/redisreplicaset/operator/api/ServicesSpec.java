@@ -52,8 +52,8 @@ public record ServicesSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.ANNOTATION_VALUE_CHARS) String> annotations,
 
-        @JsonPropertyDescription("PreferClose: <set>-ro routes to replicas in the client's own zone where there " + "are any."
-                + " Needs Kubernetes 1.31.")
+        @JsonPropertyDescription("PreferClose: <set>-ro routes to replicas in the client's own zone where there "
+                + "are any." + " Needs Kubernetes 1.31.")
         @Nullable
         TrafficDistribution trafficDistribution,
 

@@ -22,7 +22,9 @@ public record SetCondition(
         @JsonPropertyDescription("True, False, or Unknown.") @Required
         ConditionStatus status,
 
-        @JsonPropertyDescription("Machine-readable reason, in CamelCase.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
+        @JsonPropertyDescription("Machine-readable reason, in CamelCase.")
+        @Required
+        @Size(min = 1, max = MAX_REASON_CHARS)
         String reason,
 
         @JsonPropertyDescription("Human-readable explanation.") @Required @Size(max = MAX_MESSAGE_CHARS)

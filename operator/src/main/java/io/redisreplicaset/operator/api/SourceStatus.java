@@ -18,12 +18,13 @@ public record SourceStatus(
         @Nullable
         SourceState state,
 
-        @JsonPropertyDescription("Replication lag behind the source in seconds, rounded down to coarse steps. The " + "master's metrics have the exact value.")
+        @JsonPropertyDescription("Replication lag behind the source in seconds, rounded down to coarse steps. The "
+                + "master's metrics have the exact value.")
         @Nullable
         Long lagSeconds,
 
-        @JsonPropertyDescription(
-                "ID of the set's current data, for the annotations replace-data and " + "cutover=force:. It changes with the master and with each full sync.")
+        @JsonPropertyDescription("ID of the set's current data, for the annotations replace-data and "
+                + "cutover=force:. It changes with the master and with each full sync.")
         @Size(max = 40)
         @Nullable
         String dataName) {}

@@ -43,15 +43,18 @@ public record TlsSpec(
         @Nullable
         String caSecretName,
 
-        @JsonPropertyDescription("Whether a TLS client must present a certificate from a trusted CA, in addition " + "to its password. Optional verifies one if it is presented. A change is a rolling" + " update.")
+        @JsonPropertyDescription("Whether a TLS client must present a certificate from a trusted CA, in addition "
+                + "to its password. Optional verifies one if it is presented. A change is a rolling" + " update.")
         @Default("None")
         ClientAuth clientAuth,
 
-        @JsonPropertyDescription("When true the same ports also accept plaintext clients, for a migration. The " + "data nodes and the operator still use TLS. A change is a rolling update.")
+        @JsonPropertyDescription("When true the same ports also accept plaintext clients, for a migration. The "
+                + "data nodes and the operator still use TLS. A change is a rolling update.")
         @Default("false")
         boolean allowPlain,
 
-        @JsonPropertyDescription("Additional DNS names in the generated certificate, such as a load balancer's. " + "The names of the Services and pods are always included.")
+        @JsonPropertyDescription("Additional DNS names in the generated certificate, such as a load balancer's. "
+                + "The names of the Services and pods are always included.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> dnsNames) {
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TlsStatus(
-        @JsonPropertyDescription("The TLS mode that every node has reached. Plain: no TLS. Allowed: clients may " + "use TLS. Preferred: the nodes use it too. Required: plaintext is rejected.")
+        @JsonPropertyDescription("The TLS mode that every node has reached. Plain: no TLS. Allowed: clients may "
+                + "use TLS. Preferred: the nodes use it too. Required: plaintext is rejected.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         TlsMode mode,

@@ -169,7 +169,8 @@ final class UpkeepRules {
         text("spec.tls.caSecretName", tls.caSecretName(), Syntax.OBJECT);
         list("spec.tls.dnsNames", tls.dnsNames(), Syntax.HOST);
         if (tls.clientAuth() != ClientAuth.NONE && tls.secretName() == null && tls.caSecretName() == null) {
-            rules.problem("spec.tls.clientAuth", "None, or secretName or caSecretName", "no CA for client certificates");
+            rules.problem(
+                    "spec.tls.clientAuth", "None, or secretName or caSecretName", "no CA for client certificates");
         }
         if (!tls.dnsNames().isEmpty() && tls.secretName() != null) {
             rules.problem("spec.tls.dnsNames", "nothing, or no secretName", "both");

@@ -41,22 +41,24 @@ final class OperatorCommand implements Callable<Integer> {
     @Option(
             names = "--data-node-image",
             paramLabel = "IMAGE",
-            description = "Data node image for sets without spec.image. Default: this release's image. " + "[RRS_DATA_NODE_IMAGE]",
+            description = "Data node image for sets without spec.image. Default: this release's image. "
+                    + "[RRS_DATA_NODE_IMAGE]",
             defaultValue = "${env:RRS_DATA_NODE_IMAGE}")
     private @Nullable String dataNodeImage;
 
     @Option(
             names = "--operator-image",
             paramLabel = "IMAGE",
-            description = "The operator's own image, which runs backups and restores. Default: this " + "release's image. [RRS_OPERATOR_IMAGE]",
+            description = "The operator's own image, which runs backups and restores. Default: this "
+                    + "release's image. [RRS_OPERATOR_IMAGE]",
             defaultValue = "${env:RRS_OPERATOR_IMAGE}")
     private @Nullable String operatorImage;
 
     @Option(
             names = "--leader-election",
             negatable = true,
-            description =
-                    "Reconcile only while holding a Lease. Without it two operators are safe, but " + "slow each other down. [RRS_LEADER_ELECTION]",
+            description = "Reconcile only while holding a Lease. Without it two operators are safe, but "
+                    + "slow each other down. [RRS_LEADER_ELECTION]",
             defaultValue = "${env:RRS_LEADER_ELECTION:-true}",
             fallbackValue = "true")
     private boolean leaderElection = true;
@@ -86,7 +88,8 @@ final class OperatorCommand implements Callable<Integer> {
     @Option(
             names = "--page-port",
             paramLabel = "PORT",
-            description = "Port of the read-only dashboard, on the loopback address; 0 picks a free port. " + "Default: no dashboard. [RRS_PAGE_PORT]",
+            description = "Port of the read-only dashboard, on the loopback address; 0 picks a free port. "
+                    + "Default: no dashboard. [RRS_PAGE_PORT]",
             defaultValue = "${env:RRS_PAGE_PORT}")
     private @Nullable Integer pagePort;
 
@@ -108,7 +111,8 @@ final class OperatorCommand implements Callable<Integer> {
         for (String namespace : watched) {
             if (!NAMESPACE.matcher(namespace).matches()) {
                 throw new ParameterException(
-                        spec.commandLine(), "Invalid value for --namespaces: '" + namespace + "' is not a valid namespace name");
+                        spec.commandLine(),
+                        "Invalid value for --namespaces: '" + namespace + "' is not a valid namespace name");
             }
         }
         checkPort("--port", port);

@@ -5,10 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /// The `rrs version` subcommand: prints the versions of rrs and Java.
-@Command(
-        name = "version",
-        description = "Prints the versions of rrs and Java.",
-        mixinStandardHelpOptions = true)
+@Command(name = "version", description = "Prints the versions of rrs and Java.", mixinStandardHelpOptions = true)
 final class VersionCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -192,7 +192,9 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
 
     private BackupStep notRemoved(String why) {
         return updateStatus(
-                BackupPhase.EXPIRING, "The backup's files could not be removed: " + why, Optional.of(Reason.BACKUP_NOT_REMOVED));
+                BackupPhase.EXPIRING,
+                "The backup's files could not be removed: " + why,
+                Optional.of(Reason.BACKUP_NOT_REMOVED));
     }
 
     private BackupStep await(String why) {

@@ -103,7 +103,9 @@ final class EventDeduplicator {
                 .filter(emittedAt -> emittedAt.plus(REPEAT_INTERVAL).isAfter(now))
                 .isPresent();
         boolean isNew = lasts && !wasEmitted;
-        states.put(state, new StateHistory(before.since(), Optional.empty(), isNew ? Optional.of(now) : before.emittedAt()));
+        states.put(
+                state,
+                new StateHistory(before.since(), Optional.empty(), isNew ? Optional.of(now) : before.emittedAt()));
         return isNew;
     }
 

@@ -47,8 +47,8 @@ final class NodeStatusReader {
         try {
             StatusMap map = StatusMap.of(reply);
             if (!map.text("setId").equals(setId) || !map.text("name").equals(name)) {
-                return new Reading.Invalid("its address belongs to " + map.text("name") + " of set '"
-                        + map.text("setId") + "' instead");
+                return new Reading.Invalid(
+                        "its address belongs to " + map.text("name") + " of set '" + map.text("setId") + "' instead");
             }
             return new Reading.Parsed(status(map));
         } catch (StatusMap.MissingField missing) {

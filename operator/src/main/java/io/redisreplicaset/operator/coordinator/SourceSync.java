@@ -70,8 +70,8 @@ public final class SourceSync {
                 view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
         if (master.isEmpty()) {
             return SourceStatusReport.withoutMaster(desired, before)
-                    .map(statusReport ->
-                            new Result(status -> statusReport.describe(status, view.now(), generation), Optional.empty()))
+                    .map(statusReport -> new Result(
+                            status -> statusReport.describe(status, view.now(), generation), Optional.empty()))
                     .orElse(Result.NOTHING);
         }
         SourceReport report = master.get().source();
@@ -85,7 +85,8 @@ public final class SourceSync {
                 desired, report, holdsData, refused.map(Refused::why).orElse(""));
         statusReport.ifPresent(present -> emitIfChanged(present, before));
         return new Result(
-                status -> statusReport.map(present -> present.describe(status, view.now(), generation))
+                status -> statusReport
+                        .map(present -> present.describe(status, view.now(), generation))
                         .orElseGet(() -> status.toBuilder()
                                 .source(null)
                                 .withoutCondition(ConditionType.SOURCE_LINKED)

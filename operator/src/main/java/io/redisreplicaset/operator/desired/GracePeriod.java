@@ -31,9 +31,10 @@ public final class GracePeriod {
         long neededSeconds = HANDOVER_SECONDS + dataMib / SAVED_MIB_A_SECOND;
         return neededSeconds <= spec.terminationGracePeriodSeconds()
                 ? Optional.empty()
-                : Optional.of("spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to switch over and save "
-                        + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
-                        + spec.terminationGracePeriodSeconds());
+                : Optional.of(
+                        "spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to switch over and save "
+                                + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
+                                + spec.terminationGracePeriodSeconds());
     }
 
     /// Parses `maxmemory` approximately: 1g is read as 1gb. Empty for 0 (unlimited) and for invalid values.

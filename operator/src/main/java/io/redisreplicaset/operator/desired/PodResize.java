@@ -78,7 +78,8 @@ public sealed interface PodResize {
         return conditions(pod)
                 .filter(condition -> condition.getType().startsWith("PodResize"))
                 .filter(condition -> "Infeasible".equals(condition.getReason()) || hasLasted(condition, now))
-                .map(condition -> "the kubelet reports: " + Objects.toString(condition.getMessage(), condition.getType()))
+                .map(condition ->
+                        "the kubelet reports: " + Objects.toString(condition.getMessage(), condition.getType()))
                 .findFirst();
     }
 

@@ -57,7 +57,9 @@ final class Adoption {
         if (status.epoch() != record.targetedEpoch()) {
             VoterGroup reportedVoters = votersOf(status);
             boolean areCommitted = status.writes().committedEpoch() >= status.epoch();
-            next = areCommitted ? next.withVoters(reportedVoters, Optional.empty()) : LatestMarker.withoutPredecessor(next, reportedVoters);
+            next = areCommitted
+                    ? next.withVoters(reportedVoters, Optional.empty())
+                    : LatestMarker.withoutPredecessor(next, reportedVoters);
         }
         String words = node.name() + " is master of epoch " + status.epoch() + ", which the status had not recorded";
         Optional<Attempt> closed = closedAttempt(next.master().orElseThrow(), memory);

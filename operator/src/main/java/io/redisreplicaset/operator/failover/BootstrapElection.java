@@ -29,12 +29,13 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                     + " data; restore them, or delete the set and its PVCs");
         }
         return rootEpochs.size() > 1
-                ? Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs " + rootEpochs)
+                ? Optional.of("the data nodes hold " + rootEpochs.size() + " unrelated data sets, with root epochs "
+                        + rootEpochs)
                 : promisers.stream()
                         .filter(candidate -> rootEpochs.isEmpty() && mayHaveLostData(candidate.status()))
                         .findFirst()
-                        .map(candidate -> candidate.voter().name()
-                                + " is empty and may have lost data: its process was killed");
+                        .map(candidate ->
+                                candidate.voter().name() + " is empty and may have lost data: its process was killed");
     }
 
     /// Whether an empty node may have lost data: it was killed, and it has voted in an epoch that the set's status

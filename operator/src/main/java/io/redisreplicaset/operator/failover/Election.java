@@ -354,7 +354,8 @@ final class Election {
                 voters.values().stream().filter(this::isOwnLineage).toList();
         Optional<HistoryPosition> max = own.stream().map(Candidate::position).max(Comparator.naturalOrder());
         if (max.isEmpty()) {
-            return new ElectionResult.Lacking("all nodes that voted hold an unrelated data set (different root epoch)", true);
+            return new ElectionResult.Lacking(
+                    "all nodes that voted hold an unrelated data set (different root epoch)", true);
         }
         boolean isAsync = view.durability() == Durability.ASYNC;
         List<Candidate> ranked = own.stream()
@@ -436,7 +437,8 @@ final class Election {
                                         .toList()),
                         winner.rootEpoch(view.record()),
                         VotersBefore.ARE_DISMISSED,
-                        "holds " + winner.position().inWords() + ", the most recent among the reachable nodes; by allow-data-loss",
+                        "holds " + winner.position().inWords()
+                                + ", the most recent among the reachable nodes; by allow-data-loss",
                         Optional.of("allow-data-loss: "
                                 + view.intent().allowDataLoss().orElseThrow())))
                 .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));

@@ -38,7 +38,9 @@ final class Hibernation {
         }
         List<Action> actions =
                 new ArrayList<>(master.map(node -> stopMaster(view, node)).orElseGet(() -> stopReplicas(view)));
-        String doing = master.isPresent() ? "the master is saving and shutting down" : "the replicas are saving and shutting down";
+        String doing = master.isPresent()
+                ? "the master is saving and shutting down"
+                : "the replicas are saving and shutting down";
         actions.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), doing));
         return new FailoverStep(actions, memory, Phase.HIBERNATING, doing);
     }
@@ -88,7 +90,8 @@ final class Hibernation {
                     : List.of(new Action.Peers(master.name(), List.of()));
         }
         return List.of(
-                end(master), Action.emit(Reason.HIBERNATING, "All data nodes save and shut down, " + master.name() + " first"));
+                end(master),
+                Action.emit(Reason.HIBERNATING, "All data nodes save and shut down, " + master.name() + " first"));
     }
 
     private static List<Action> stopReplicas(ClusterView view) {

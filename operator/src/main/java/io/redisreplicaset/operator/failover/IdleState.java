@@ -9,21 +9,21 @@ import io.redisreplicaset.operator.failover.MasterHealth.Verdict;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Action.Emit;
 import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.plan.BusyRestart;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.plan.Plan;
-import io.redisreplicaset.operator.topology.plan.PreferredMaster;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.plan.BusyRestart;
+import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
+import io.redisreplicaset.operator.topology.plan.Plan;
+import io.redisreplicaset.operator.topology.plan.PreferredMaster;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,8 +183,10 @@ final class IdleState {
                 Reason.VOTERS_CHANGED,
                 committed.size() + " voters, write quorum " + committed.writeQuorum() + ": "
                         + String.join(
-                                ", ", committed.voters().stream().map(Voter::name).toList()));
-        return Optional.of(save(record.withVoters(committed, Optional.empty()), List.of(event), "the change of voters is committed"));
+                                ", ",
+                                committed.voters().stream().map(Voter::name).toList()));
+        return Optional.of(save(
+                record.withVoters(committed, Optional.empty()), List.of(event), "the change of voters is committed"));
     }
 
     /// Recovers from a membership change that cannot reach its write quorum because voters are down. Switches
@@ -286,7 +288,8 @@ final class IdleState {
 
     private FailoverStep withoutMaster(String why, long silentMillis) {
         if (isStillWaking()) {
-            return waitWithoutMaster(Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+            return waitWithoutMaster(
+                    Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
         }
         if (!mayFailOver()) {
             return blocked(why + "; failover is disabled", false);
@@ -365,7 +368,8 @@ final class IdleState {
             case ElectionResult.Lacking(String lacking, boolean isRisk) ->
                 isRisk || (bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent())
                         ? blocked(lacking, isRisk)
-                        : waitWithoutMaster(Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+                        : waitWithoutMaster(
+                                Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won won ->
                 memory.isBackingOff(view.now())
@@ -401,7 +405,8 @@ final class IdleState {
         if (isRisk) {
             events.add(Action.emit(
                     Reason.DATA_LOSS_RISK,
-                    why + ". To accept data loss and continue with the reachable nodes, set the annotation " + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
+                    why + ". To accept data loss and continue with the reachable nodes, set the annotation "
+                            + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
         }
         return waitWithoutMaster(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
     }

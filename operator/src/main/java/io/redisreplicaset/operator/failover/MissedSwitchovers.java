@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -16,9 +16,9 @@ import io.redisreplicaset.operator.topology.model.Observation;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +153,8 @@ final class OpenAttempt {
         if (!questions.isEmpty()) {
             return waitingShortly(questions, "checking for a quorum without " + master.name());
         }
-        String why = election.lackingPromises(node -> !node.equals(master)).orElse("too few other voters are reachable");
+        String why =
+                election.lackingPromises(node -> !node.equals(master)).orElse("too few other voters are reachable");
         return abort(why, memory.afterFailure(view.now())).with(List.of(new Action.Pause(master.name(), 0)));
     }
 

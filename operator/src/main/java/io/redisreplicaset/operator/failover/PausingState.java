@@ -6,9 +6,9 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
 import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
-import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,8 +76,7 @@ final class PausingState {
         if (!master.get().writes().paused()) {
             // Round up to whole seconds, so that a repeated PAUSE equals the one in flight and is deduplicated.
             long seconds = Math.ceilDiv(Duration.between(view.now(), deadline).toMillis(), 1000);
-            return open.waitingShortly(
-                    List.of(new Action.Pause(name, seconds * 1000)), "pausing writes on " + name);
+            return open.waitingShortly(List.of(new Action.Pause(name, seconds * 1000)), "pausing writes on " + name);
         }
         return hasCaughtUp(target, master.get())
                 ? open.fence()

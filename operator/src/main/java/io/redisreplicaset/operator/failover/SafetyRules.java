@@ -35,7 +35,8 @@ final class SafetyRules {
                 case Action.Promote promote ->
                     require(
                             isWritten(record.attempt(), coordinator, promote),
-                            "only the recorded target is promoted, by the coordinator that recorded it, with " + "the recorded voters",
+                            "only the recorded target is promoted, by the coordinator that recorded it, with "
+                                    + "the recorded voters",
                             step);
                 case Action.DeleteNode delete -> checkDeparture(view, delete, step);
                 case Action.Follow _,
@@ -80,7 +81,10 @@ final class SafetyRules {
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);
         boolean hasVote = view.record().groups().stream()
                 .anyMatch(group -> group.named(delete.node()).isPresent());
-        require(!hasVote || view.intent().wants(delete.node()), "a permanently removed node is no longer a voter", step);
+        require(
+                !hasVote || view.intent().wants(delete.node()),
+                "a permanently removed node is no longer a voter",
+                step);
     }
 
     private static boolean isOwnAttempt(Optional<Attempt> attempt, String coordinator, long epoch) {

@@ -50,7 +50,8 @@ public final class LocalCommand implements Callable<Integer> {
     @Option(
             names = "--node-port",
             paramLabel = "PORT",
-            description = "Port of the first node; the others use the next ports. A node's master port is " + "25 higher, its Sentinel port 50 and its health port 100. Default: --port + 10")
+            description = "Port of the first node; the others use the next ports. A node's master port is "
+                    + "25 higher, its Sentinel port 50 and its health port 100. Default: --port + 10")
     private @Nullable Integer nodePort;
 
     @Option(
@@ -97,8 +98,8 @@ public final class LocalCommand implements Callable<Integer> {
             program = variable == null || variable.isEmpty() ? builtBeside() : Path.of(variable);
         }
         if (!Files.isExecutable(program)) {
-            throw new LocalRunException(
-                    "the data node " + program + " is missing or not executable: run `make build`, or set --node-program");
+            throw new LocalRunException("the data node " + program
+                    + " is missing or not executable: run `make build`, or set --node-program");
         }
         return program.toAbsolutePath();
     }

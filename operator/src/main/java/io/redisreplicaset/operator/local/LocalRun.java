@@ -111,7 +111,9 @@ final class LocalRun {
                     local.emit(
                             wasPaused
                                     ? Action.emit(Reason.RESUMED, "spec.paused is false: reconciliation has resumed")
-                                    : Action.emit(Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended"));
+                                    : Action.emit(
+                                            Reason.PAUSED,
+                                            "spec.paused is true: reconciliation and failover are suspended"));
                 }
             }
         }

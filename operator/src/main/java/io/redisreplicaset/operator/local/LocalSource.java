@@ -36,7 +36,8 @@ final class LocalSource {
     static Optional<Problem> problem(RedisReplicaSetSpec spec) {
         return Optional.ofNullable(spec.source())
                 .filter(source -> access(source) instanceof SourceAccess.Lacking)
-                .map(_ -> new Problem("spec.source", "no Secret reference (rrs local does not support Secrets)", "a Secret name"));
+                .map(_ -> new Problem(
+                        "spec.source", "no Secret reference (rrs local does not support Secrets)", "a Secret name"));
     }
 
     private static SourceAccess access(SourceSpec source) {

@@ -41,7 +41,8 @@ final class NodeFaults implements Controls, AutoCloseable {
         return switch (faults.get(process)) {
             case null -> new Panel("", "", List.of(Button.KILL, Button.FREEZE, Button.CUT_OFF));
             case Frozen _ ->
-                new Panel("frozen", "Its sockets are open, but it does not respond.", List.of(Button.KILL, Button.THAW));
+                new Panel(
+                        "frozen", "Its sockets are open, but it does not respond.", List.of(Button.KILL, Button.THAW));
             case CutOff(NodePartition _, AtomicReference<String> ownView) ->
                 new Panel("cut off", String.valueOf(ownView.get()), List.of(Button.KILL, Button.RECONNECT));
         };

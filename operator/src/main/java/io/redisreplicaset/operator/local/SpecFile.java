@@ -99,8 +99,10 @@ final class SpecFile {
         }
         String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
         if (snapshot != null) {
-            problems.add(
-                    new Problem("spec.persistence.fromVolumeSnapshot", "no value (rrs local does not support VolumeSnapshots)", snapshot));
+            problems.add(new Problem(
+                    "spec.persistence.fromVolumeSnapshot",
+                    "no value (rrs local does not support VolumeSnapshots)",
+                    snapshot));
         }
         if (set.getSpec().backup() != null) {
             problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));

@@ -45,7 +45,8 @@ final class StateFile {
     static StateFile open(Path file, boolean isNew) throws LocalRunException {
         if (!isNew && !Files.exists(file)) {
             throw new LocalRunException(
-                    file + " is missing, but the directory contains node data. Restore the file from a " + "backup, or delete the directory to start again with no data");
+                    file + " is missing, but the directory contains node data. Restore the file from a "
+                            + "backup, or delete the directory to start again with no data");
         }
         State fresh = new State(UUID.randomUUID().toString(), 1, Instant.now(), RedisReplicaSetStatus.empty());
         try {
@@ -60,7 +61,8 @@ final class StateFile {
         } catch (IOException | RuntimeException unreadable) {
             throw new LocalRunException(
                     file + " cannot be used: " + firstLine(unreadable)
-                            + ". It records which node was master, so it was left unchanged. To start again " + "with no data, delete its directory",
+                            + ". It records which node was master, so it was left unchanged. To start again "
+                            + "with no data, delete its directory",
                     unreadable);
         }
     }

@@ -126,8 +126,9 @@ public final class NodeConnection implements AutoCloseable {
                 .findFirst();
         Optional<List<String>> proof = proven.flatMap(each -> each.proof(challenge));
         if (proof.isEmpty()) {
-            throw new ProtocolException("the peer failed to authenticate as a data node of this set: it has a different " + "password, or "
-                    + login.address() + " is a translated address");
+            throw new ProtocolException(
+                    "the peer failed to authenticate as a data node of this set: it has a different " + "password, or "
+                            + login.address() + " is a translated address");
         }
         send(proof.get());
         if (read(left(deadline), timeout) instanceof RespReply.Failure(String error)) {

@@ -129,7 +129,11 @@ public final class PageServer implements AutoCloseable {
 
     private void stream(HttpExchange exchange, DashboardSource source) throws IOException, InterruptedException {
         if (!viewers.enter()) {
-            respond(exchange, HTTP_UNAVAILABLE, TEXT, SseSubscribers.MAX_VIEWERS + " browsers are already connected, which is the limit");
+            respond(
+                    exchange,
+                    HTTP_UNAVAILABLE,
+                    TEXT,
+                    SseSubscribers.MAX_VIEWERS + " browsers are already connected, which is the limit");
             return;
         }
         try {

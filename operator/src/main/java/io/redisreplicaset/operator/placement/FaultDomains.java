@@ -81,7 +81,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
     private Optional<Finding> concentration() {
         return concentration(
                         crowdedKubernetesNode(),
-                        member -> "on Kubernetes node " + member.kubernetesNode().orElseThrow(),
+                        member ->
+                                "on Kubernetes node " + member.kubernetesNode().orElseThrow(),
                         "Add Kubernetes nodes that the pods can run on")
                 .or(() -> concentration(
                         crowdedZone(),
@@ -110,7 +111,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                 .filter(member ->
                         voters.named(member.name()).flatMap(view::fresh).isPresent())
                 .toList();
-        long worstLoss = Math.max(largest(available, Member::kubernetesNode), isMultiZone ? largest(available, Member::zone) : 1);
+        long worstLoss = Math.max(
+                largest(available, Member::kubernetesNode), isMultiZone ? largest(available, Member::zone) : 1);
         return available.size() - worstLoss >= needed(voters)
                 ? Optional.empty()
                 : Optional.of(new Finding(

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.placement;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
 
 import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +52,9 @@ public final class LostMembers {
         for (Member member : members) {
             view.observed().node(member.name()).ifPresent(node -> {
                 Optional<Instant> silentSince = silentSince(member, node, reachability);
-                member.lostKubernetesNode().ifPresent(kubernetesNode -> decisions.add(decide(view, member, kubernetesNode, silentSince, spec)));
+                member.lostKubernetesNode()
+                        .ifPresent(kubernetesNode ->
+                                decisions.add(decide(view, member, kubernetesNode, silentSince, spec)));
             });
         }
         outages.keySet()
@@ -77,11 +79,16 @@ public final class LostMembers {
     }
 
     private static Decision decide(
-            ClusterView view, Member member, String kubernetesNode, Optional<Instant> silentSince, NodeFailureSpec spec) {
+            ClusterView view,
+            Member member,
+            String kubernetesNode,
+            Optional<Instant> silentSince,
+            NodeFailureSpec spec) {
         boolean hasVolume = member.pvc().isPresent();
         String where = member.kubernetesNode().isPresent()
                 ? member.name() + " is on Kubernetes node " + kubernetesNode + ", which is not ready"
-                : member.name() + " cannot be scheduled: its volume is tied to " + kubernetesNode + ", which is not available";
+                : member.name() + " cannot be scheduled: its volume is tied to " + kubernetesNode
+                        + ", which is not available";
         if (silentSince.isEmpty()) {
             return new Decision.Wait(member, where, Optional.empty());
         }
@@ -94,8 +101,14 @@ public final class LostMembers {
             String why = ", and is not replaced while no master holds all committed writes. Bring that node back";
             return new Decision.Wait(member, where + why, Optional.empty());
         }
-        if (view.intent().maintenance().rolloutGates().hold().orElse(null) instanceof RolloutGates.Hold.Refused(String why)) {
-return new Decision.Wait(member, where + ", and is not replaced while its new pod would be refused: " + why, Optional.empty()); } Instant due = silentSince.get().plusSeconds(seconds);
+        if (view.intent().maintenance().rolloutGates().hold().orElse(null)
+                instanceof RolloutGates.Hold.Refused(String why)) {
+            return new Decision.Wait(
+                    member,
+                    where + ", and is not replaced while its new pod would be refused: " + why,
+                    Optional.empty());
+        }
+        Instant due = silentSince.get().plusSeconds(seconds);
         if (due.isAfter(view.now())) {
             String plan = hasVolume ? ", and is re-created on a new volume" : ", and is replaced";
             return new Decision.Wait(

@@ -45,8 +45,8 @@ public final class Rebalancer {
             resetBackoff();
         }
         List<Member> crowded = domains.crowdedKubernetesNode();
-        List<Destination> better =
-                lessCrowded(domains, destinations, crowded, Member::kubernetesNode, to -> Optional.of(to.kubernetesNode()));
+        List<Destination> better = lessCrowded(
+                domains, destinations, crowded, Member::kubernetesNode, to -> Optional.of(to.kubernetesNode()));
         if (better.isEmpty() && spreadsOverZones) {
             crowded = domains.crowdedZone();
             better = lessCrowded(domains, destinations, crowded, Member::zone, Destination::zone);
@@ -62,9 +62,10 @@ public final class Rebalancer {
         return move != null
                 && members.stream()
                         .filter(member -> member.name().equals(move.member().name()))
-                        .filter(member -> !member.kubernetesNode().equals(move.member().kubernetesNode()))
-                        .anyMatch(member ->
-                                tried.stream().anyMatch(to -> member.kubernetesNode().equals(Optional.of(to.kubernetesNode()))));
+                        .filter(member ->
+                                !member.kubernetesNode().equals(move.member().kubernetesNode()))
+                        .anyMatch(member -> tried.stream()
+                                .anyMatch(to -> member.kubernetesNode().equals(Optional.of(to.kubernetesNode()))));
     }
 
     private void resetBackoff() {

@@ -30,7 +30,10 @@ final class BackupCommand implements Callable<Integer> {
     @Mixin
     private SetOptions choice = new SetOptions();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Backup name. Default: the set's name and a random suffix.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Backup name. Default: the set's name and a random suffix.")
     private @Nullable String name;
 
     @Option(names = "--no-wait", description = "Returns as soon as the backup is requested.")
@@ -72,8 +75,8 @@ final class BackupCommand implements Callable<Integer> {
                 throw new PluginException(status.message());
             }
             if (phase == null && System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new PluginException(
-                        "the operator did not respond within " + TIMEOUT.toSeconds() + " s; the request is still pending");
+                throw new PluginException("the operator did not respond within " + TIMEOUT.toSeconds()
+                        + " s; the request is still pending");
             }
             if (phase != null && !status.message().equals(lastMessage)) {
                 lastMessage = status.message();

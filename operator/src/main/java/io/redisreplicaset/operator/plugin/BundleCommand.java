@@ -46,7 +46,8 @@ import picocli.CommandLine.Spec;
 /// in the file.
 @Command(
         name = "support-bundle",
-        description = "Writes the set's objects, Events, logs and metrics, and the operator's log, to a" + " zip file. Secrets are excluded.")
+        description = "Writes the set's objects, Events, logs and metrics, and the operator's log, to a"
+                + " zip file. Secrets are excluded.")
 final class BundleCommand implements Callable<Integer> {
     private static final int LOG_LINES = 10_000;
     private static final String OPERATOR_CONTAINER = "operator";
@@ -72,7 +73,10 @@ final class BundleCommand implements Callable<Integer> {
             description = "The zip file to create; must not exist. Default: <set>-<time>.zip")
     private @Nullable Path output;
 
-    @Option(names = "--operator-namespace", paramLabel = "NAMESPACE", description = "The operator's namespace. Default: search all namespaces.")
+    @Option(
+            names = "--operator-namespace",
+            paramLabel = "NAMESPACE",
+            description = "The operator's namespace. Default: search all namespaces.")
     private @Nullable String operatorNamespace;
 
     @Override
@@ -89,7 +93,8 @@ final class BundleCommand implements Callable<Integer> {
                 addOperators(bundle, named.client());
                 missing = bundle.missing();
             }
-            String lacks = missing == 0 ? "" : "; " + Bundle.MISSING + " in the archive lists what could not be collected";
+            String lacks =
+                    missing == 0 ? "" : "; " + Bundle.MISSING + " in the archive lists what could not be collected";
             spec.commandLine().getOut().println("Wrote " + file + lacks);
             return 0;
         }

@@ -29,7 +29,10 @@ final class CliCommand implements Callable<Integer> {
     @Mixin
     private SetOptions choice = new SetOptions();
 
-    @Parameters(index = "1..*", paramLabel = "WORD", description = "Arguments for the client. Put its options after --.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "WORD",
+            description = "Arguments for the client. Put its options after --.")
     private List<String> words = new ArrayList<>();
 
     @Option(names = "--node", paramLabel = "NODE", description = "The data node to connect to. Default: the master.")

@@ -63,8 +63,8 @@ final class CutoverCommand implements Callable<Integer> {
     private String annotationValue(NamedSet named, RedisReplicaSet set) throws PluginException {
         Phase phase = set.getStatus().phase();
         if (phase == Phase.PAUSED || phase == Phase.INVALID) {
-            throw new PluginException(named.name() + " cannot be cut over now: "
-                    + set.getStatus().phaseReason());
+            throw new PluginException(
+                    named.name() + " cannot be cut over now: " + set.getStatus().phaseReason());
         }
         SourceStatus source = set.getStatus().source();
         if (source == null || source.dataName() == null) {
@@ -88,7 +88,8 @@ final class CutoverCommand implements Callable<Integer> {
             if (System.nanoTime() - began > TIMEOUT.toNanos()) {
                 throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
                         + sourceMessage(set)
-                        + ". The request is still pending; to cancel it: kubectl -n " + named.namespace() + " annotate rrs "
+                        + ". The request is still pending; to cancel it: kubectl -n " + named.namespace()
+                        + " annotate rrs "
                         + named.name() + " " + DesiredSource.CUTOVER + "-");
             }
             Thread.sleep(POLL_INTERVAL);

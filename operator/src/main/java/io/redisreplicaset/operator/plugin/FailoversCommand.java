@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /// `kubectl rrs failovers SET`: prints a timeline of recent failovers and switchovers.
-@Command(
-        name = "failovers",
-        description = "Shows a timeline of the set's failovers and switchovers, from its Events.")
+@Command(name = "failovers", description = "Shows a timeline of the set's failovers and switchovers, from its Events.")
 final class FailoversCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

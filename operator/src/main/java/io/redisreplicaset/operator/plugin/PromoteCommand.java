@@ -71,8 +71,9 @@ final class PromoteCommand implements Callable<Integer> {
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        throw new PluginException("the switchover did not finish within " + TIMEOUT.toSeconds() + " s. The request is still pending; to cancel it: kubectl -n " + named.namespace() + " annotate rrs " + named.name() + " "
-                + IntentReader.SWITCHOVER_TO + "-");
+        throw new PluginException("the switchover did not finish within " + TIMEOUT.toSeconds()
+                + " s. The request is still pending; to cancel it: kubectl -n " + named.namespace() + " annotate rrs "
+                + named.name() + " " + IntentReader.SWITCHOVER_TO + "-");
     }
 
     private boolean isMaster(RedisReplicaSet set) {

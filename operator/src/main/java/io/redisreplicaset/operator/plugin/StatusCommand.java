@@ -58,7 +58,9 @@ final class StatusCommand implements Callable<Integer> {
         try {
             named.metrics(node).flatMap(StatusCommand::offset).ifPresent(offset -> offsets.put(node, offset));
         } catch (KubernetesClientException failed) {
-            spec.commandLine().getErr().println("Cannot read the offset of " + node + ": " + PluginException.messageOf(failed));
+            spec.commandLine()
+                    .getErr()
+                    .println("Cannot read the offset of " + node + ": " + PluginException.messageOf(failed));
         }
     }
 

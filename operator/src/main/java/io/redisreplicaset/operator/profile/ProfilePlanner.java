@@ -59,7 +59,9 @@ public record ProfilePlanner(
         if (behind().anyMatch(ProfileNode::mayServe)) {
             return Optional.empty();
         }
-        return isPublished ? Rotation.retire(stored, desiredConfig.grace(), now) : Optional.of(new ProfileStep.Publish());
+        return isPublished
+                ? Rotation.retire(stored, desiredConfig.grace(), now)
+                : Optional.of(new ProfileStep.Publish());
     }
 
     private Optional<Store> internalPasswordStep() {
@@ -114,7 +116,8 @@ public record ProfilePlanner(
         Optional<String> keys = keysForRestart();
         if (keys.isPresent()) {
             return idle(
-                    Reason.RESTART_REQUIRED.word(), keys.get() + ": takes effect only at startup, so the nodes will be restarted");
+                    Reason.RESTART_REQUIRED.word(),
+                    keys.get() + ": takes effect only at startup, so the nodes will be restarted");
         }
         if (!open.isEmpty()) {
             return idle(Idle.PENDING, open.getFirst().subject() + " is waiting for a reachable replica to validate it");
@@ -126,12 +129,10 @@ public record ProfilePlanner(
         if (!late.isEmpty()) {
             return idle(Idle.PENDING, "Not confirmed by " + late);
         }
-        String lacking = listed(
-                desiredConfig.rules().keySet().stream().filter(user -> !desiredConfig.passwords().containsKey(user)));
+        String lacking = listed(desiredConfig.rules().keySet().stream()
+                .filter(user -> !desiredConfig.passwords().containsKey(user)));
         return lacking.isEmpty()
-                ? idle(
-                        Reason.CONFIG_APPLIED.word(),
-                        "All serving nodes have the desired settings, users and passwords")
+                ? idle(Reason.CONFIG_APPLIED.word(), "All serving nodes have the desired settings, users and passwords")
                 : idle("SecretMissing", "No password can be read for user " + lacking);
     }
 

@@ -1,23 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
-import io.redisreplicaset.operator.reconcile.placement.PlacementReconciler;
-import io.redisreplicaset.operator.reconcile.placement.SetHosts;
-import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
-import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
-import io.redisreplicaset.operator.reconcile.pod.ReachabilityReconciler;
-import io.redisreplicaset.operator.reconcile.pod.PodNodes;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
-import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
-import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
-import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
-import io.redisreplicaset.operator.reconcile.kube.Warnings;
-import io.redisreplicaset.operator.reconcile.volume.VolumeExpansionReconciler;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
-import io.redisreplicaset.operator.reconcile.placement.PodMembers;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
-import io.redisreplicaset.operator.reconcile.pod.StuckPods;
-import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
-import io.redisreplicaset.operator.reconcile.pod.PodDryRunGate;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -44,6 +25,25 @@ import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
+import io.redisreplicaset.operator.reconcile.annotation.SourceReconciler;
+import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
+import io.redisreplicaset.operator.reconcile.backup.RestoreReconciler;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+import io.redisreplicaset.operator.reconcile.kube.Warnings;
+import io.redisreplicaset.operator.reconcile.placement.PlacementReconciler;
+import io.redisreplicaset.operator.reconcile.placement.PodMembers;
+import io.redisreplicaset.operator.reconcile.placement.SetHosts;
+import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
+import io.redisreplicaset.operator.reconcile.pod.PodDryRunGate;
+import io.redisreplicaset.operator.reconcile.pod.PodNodes;
+import io.redisreplicaset.operator.reconcile.pod.ReachabilityReconciler;
+import io.redisreplicaset.operator.reconcile.pod.StuckPods;
+import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
+import io.redisreplicaset.operator.reconcile.secret.TlsReconciler;
+import io.redisreplicaset.operator.reconcile.volume.VolumeExpansionReconciler;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.resource.IntentReader;
@@ -135,8 +135,14 @@ final class KubernetesSetRuntime implements SetRuntime {
         Function<String, BackgroundApiWrite> backgroundWrite =
                 work -> new BackgroundApiWrite(cluster.steadyClock(), obstacles.source(work), wake);
         this.backgroundWrites = BackgroundApiWrites.of(backgroundWrite);
-        this.reachability = new ReachabilityReconciler(cluster.pods(), cluster.slices(), backgroundWrite.apply("labelling unreachable pods"));
-        this.placement = new PlacementReconciler(cluster.env(), cluster.pods(), cluster.pvcs(), cluster.kubernetesNodes(), backgroundWrite.apply("replacing or moving pods"));
+        this.reachability = new ReachabilityReconciler(
+                cluster.pods(), cluster.slices(), backgroundWrite.apply("labelling unreachable pods"));
+        this.placement = new PlacementReconciler(
+                cluster.env(),
+                cluster.pods(),
+                cluster.pvcs(),
+                cluster.kubernetesNodes(),
+                backgroundWrite.apply("replacing or moving pods"));
         this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.pvcs());
         this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
         this.backups = new BackupScheduleReconciler(cluster.env(), cluster.backups());
@@ -522,7 +528,8 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .toBuilder()
                     .condition(Objects.requireNonNull(configured, "advanceChanges must run before report"))
                     .acceptedSpec(accepted)
-                    .image(NodeImage.next(desiredSet.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
+                    .image(NodeImage.next(
+                            desiredSet.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(desiredSet, volumes.observe(desiredSet, view, status));
             status = backups.describe(desiredSet, restore.describe(desiredSet, status));

@@ -1,13 +1,13 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
-import io.redisreplicaset.operator.reconcile.backup.Backups;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import java.time.InstantSource;
@@ -32,4 +32,8 @@ record ReconcileContext(
         InstantSource steadyClock,
         InstantSource wallClock,
         String dataNodeImage,
-        String coordinator) { OperatorEnvironment env() { return new OperatorEnvironment(client, events, metrics, steadyClock, wallClock); } }
+        String coordinator) {
+    OperatorEnvironment env() {
+        return new OperatorEnvironment(client, events, metrics, steadyClock, wallClock);
+    }
+}

@@ -1,8 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -16,6 +12,10 @@ import io.redisreplicaset.operator.api.ResourcesSpec;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.DefaultResources;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -24,10 +24,14 @@ import java.util.stream.Collectors;
 
 /// Gives a new set its [DefaultResources], and warns of pods that request no CPU or memory.
 final class ResourceRequests {
-    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcs;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
+    private final PvcReconciler pvcs;
 
     ResourceRequests(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcs) {
-        this.env = env; this.setPods = setPods; this.pvcs = pvcs;
+        this.env = env;
+        this.setPods = setPods;
+        this.pvcs = pvcs;
     }
 
     /// Whether the set is about to create its first pod and has no defaults yet. A set that starts with data (kept

@@ -1,18 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
-import io.redisreplicaset.operator.reconcile.backup.Backups;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.service.ChildObjects;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
-import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
-import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
-import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
-import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
-import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
-import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
-import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -34,6 +20,20 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.page.DashboardSet;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
+import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrites;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
+import io.redisreplicaset.operator.reconcile.pod.LegacyPods;
+import io.redisreplicaset.operator.reconcile.pod.PodReconciler;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.recovery.RecoveryStep;
+import io.redisreplicaset.operator.reconcile.recovery.SetRecovery;
+import io.redisreplicaset.operator.reconcile.service.ChildObjects;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -352,7 +352,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);
         apiWrites.pods().run(set, () -> here.podReconciler().reconcile(set, image, tls, watched.reportedFailures()));
-        apiWrites.stuckPods()
+        apiWrites
+                .stuckPods()
                 .run(
                         set,
                         () -> watched.runtime()
@@ -403,7 +404,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private void pause(WatchedSet watched, RedisReplicaSet set) {
         watched.stopMonitoring();
         if (set.getStatus().phase() != Phase.PAUSED) {
-            events.emit(watched.reference(), Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended");
+            events.emit(
+                    watched.reference(),
+                    Reason.PAUSED,
+                    "spec.paused is true: reconciliation and failover are suspended");
         }
         long generation = set.getMetadata().getGeneration();
         Instant now = wallClock.instant();

@@ -45,8 +45,6 @@ final class SetStore {
         return isGone;
     }
 
-
-
     /// Replaces the status if the resource is unchanged since it was read.
     ///
     /// @return the updated resource, or empty on a conflict

@@ -1,8 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
-import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
-import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
-import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
@@ -10,6 +6,10 @@ import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.coordinator.Urgency;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.page.DashboardSet;
+import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
+import io.redisreplicaset.operator.reconcile.annotation.SnapshotCommand;
+import io.redisreplicaset.operator.reconcile.secret.CredentialPrefetch;
+import io.redisreplicaset.operator.reconcile.secret.SetSecrets;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.util.HashMap;

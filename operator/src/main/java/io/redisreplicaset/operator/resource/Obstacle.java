@@ -46,7 +46,8 @@ public record Obstacle(Cause cause, String failure) {
                 false,
                 NO_ANSWER + "|Connection (refused|timed out|closed|reset)|request timed out",
                 "Check the API server and its admission webhooks"),
-        NAME_CONFLICT("NameConflict", false, "is not owned by this set", "Delete that object, or give the set another name"),
+        NAME_CONFLICT(
+                "NameConflict", false, "is not owned by this set", "Delete that object, or give the set another name"),
         SECRET_INVALID("SecretInvalid", false, "^Secret \\S+( has no key|\\]: )", "Create or correct the Secret"),
         VOLUME_UNAVAILABLE(
                 "VolumeUnavailable",

@@ -28,7 +28,8 @@ public final class StatusRecordCodec {
         private static final long serialVersionUID = 1;
 
         NewerStatus(String field) {
-            super(field + " has a value from a newer release, so this operator cannot manage the set. " + "Upgrade the operator");
+            super(field + " has a value from a newer release, so this operator cannot manage the set. "
+                    + "Upgrade the operator");
         }
     }
 

@@ -120,7 +120,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         return pvcNames(Volume::isTerminating)
                 .map(names -> new Finding(
                         Reason.VOLUME_DELETING,
-                        "Being deleted: " + names + ". Each PVC is removed when its pod terminates, and the data node returns on"
+                        "Being deleted: " + names
+                                + ". Each PVC is removed when its pod terminates, and the data node returns on"
                                 + " an empty volume. To keep the data, take a backup or set the PersistentVolume's"
                                 + " reclaim policy to Retain. Then delete one pod at a time"));
     }

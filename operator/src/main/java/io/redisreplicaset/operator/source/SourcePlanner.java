@@ -75,7 +75,9 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
     }
 
     private boolean isForced() {
-        return desired.cutover().filter(how -> how.startsWith(DesiredSource.FORCE)).isPresent();
+        return desired.cutover()
+                .filter(how -> how.startsWith(DesiredSource.FORCE))
+                .isPresent();
     }
 
     private SourcePlan cutOver(String how) {
@@ -94,7 +96,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
             return fail("wanted safe, unfenced or " + DesiredSource.FORCE + report.dataName() + ", got '" + how + "'");
         }
         if (report.stage() == Stage.YIELDED || desired.source().isEmpty()) {
-            return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName() + " makes it writable");
+            return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName()
+                    + " makes it writable");
         }
         if (!report.cutoverKind().isEmpty() && !report.cutoverKind().equals(how)) {
             // The requested kind of cut-over changed. Restart or cancel the attempt, so it is not mistaken for the new

@@ -52,7 +52,10 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
                     case HOLDS_DATA, FAILING, DIVERGED, DETACHED, CUT_OVER, YIELDED -> false;
                 };
         return Optional.of(new SourceStatusReport(
-                        SourceState.CONNECTING, "The set has no master to replicate from the source", OptionalLong.empty(), ""))
+                        SourceState.CONNECTING,
+                        "The set has no master to replicate from the source",
+                        OptionalLong.empty(),
+                        ""))
                 .filter(_ -> restsOnLink);
     }
 
@@ -106,14 +109,15 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         SourceStatusReport yielded() {
             return withoutLag(
                     SourceState.YIELDED,
-                    "Another set has taken over the writes, and this one is read-only. To follow that" + " one, name it in"
-                            + " spec.source. " + toReplace() + ". " + toOpen());
+                    "Another set has taken over the writes, and this one is read-only. To follow that"
+                            + " one, name it in" + " spec.source. " + toReplace() + ". " + toOpen());
         }
 
         SourceStatusReport detached() {
             return withoutLag(
                     SourceState.DETACHED,
-                    "spec.source was removed without a cut-over, so the set stays read-only. Restore " + "it to resume replication. " + toOpen());
+                    "spec.source was removed without a cut-over, so the set stays read-only. Restore "
+                            + "it to resume replication. " + toOpen());
         }
 
         SourceStatusReport following(String failure) {
@@ -148,8 +152,8 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         }
 
         private String toReplace() {
-            return "To replace this set's data with the source's, set the annotation " + DesiredSource.REPLACE_DATA + "="
-                    + report.dataName();
+            return "To replace this set's data with the source's, set the annotation " + DesiredSource.REPLACE_DATA
+                    + "=" + report.dataName();
         }
 
         private String toOpen() {

@@ -173,13 +173,25 @@ public final class OperatorMetrics {
                         "1 while one Kubernetes node or zone holds enough voters to block the set.",
                         known -> known.votersAreConcentrated() ? 1 : 0),
                 // rrs_operator_set_master_changes{namespace,set}
-                gauge(set, "master.changes", "Failovers and switchovers since the set was created.", SetFigures::masterChanges),
+                gauge(
+                        set,
+                        "master.changes",
+                        "Failovers and switchovers since the set was created.",
+                        SetFigures::masterChanges),
                 // rrs_operator_set_blocked{namespace,set}
                 gauge(set, "blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED)),
                 // rrs_operator_set_hibernated{namespace,set}
-                gauge(set, "hibernated", "1 while the set is hibernating or hibernated.", isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
+                gauge(
+                        set,
+                        "hibernated",
+                        "1 while the set is hibernating or hibernated.",
+                        isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
                 // rrs_operator_set_unattended{namespace,set}
-                gauge(set, "unattended", "1 while the set is paused or its spec is invalid.", isIn(Phase.PAUSED, Phase.INVALID)));
+                gauge(
+                        set,
+                        "unattended",
+                        "1 while the set is paused or its spec is invalid.",
+                        isIn(Phase.PAUSED, Phase.INVALID)));
     }
 
     private static ToDoubleFunction<SetFigures> isIn(Phase... phases) {

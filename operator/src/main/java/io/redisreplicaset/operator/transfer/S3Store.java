@@ -78,7 +78,10 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
             try {
                 abort(path, upload);
             } catch (IOException too) {
-                LOG.warn("cannot abort the multipart upload; its parts remain until the backup is retried " + "or removed: {}", too.getMessage());
+                LOG.warn(
+                        "cannot abort the multipart upload; its parts remain until the backup is retried "
+                                + "or removed: {}",
+                        too.getMessage());
             }
             throw failed;
         }

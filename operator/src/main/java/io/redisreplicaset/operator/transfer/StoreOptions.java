@@ -16,7 +16,10 @@ final class StoreOptions {
     @Option(names = "--bucket", paramLabel = "NAME", description = "The bucket, for a store in S3.")
     private @Nullable String bucket;
 
-    @Option(names = "--endpoint", paramLabel = "URL", description = "The S3 endpoint. Default: Amazon's for the region.")
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "The S3 endpoint. Default: Amazon's for the region.")
     private @Nullable URI endpoint;
 
     @Option(names = "--region", paramLabel = "NAME", description = "Default: us-east-1.")
@@ -25,9 +28,8 @@ final class StoreOptions {
     @Option(
             names = "--keys",
             paramLabel = "FOLDER",
-            description =
-                    "A directory with the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have" + " AWS_SESSION_TOKEN, ca.crt,"
-                            + " PROXY_USERNAME and PROXY_PASSWORD.")
+            description = "A directory with the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have"
+                    + " AWS_SESSION_TOKEN, ca.crt," + " PROXY_USERNAME and PROXY_PASSWORD.")
     private @Nullable Path keys;
 
     @Option(

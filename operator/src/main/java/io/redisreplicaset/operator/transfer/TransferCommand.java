@@ -76,7 +76,11 @@ public final class TransferCommand {
         @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "The data node to back up.")
         private String node = "";
 
-        @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "The master, whose current offset the node must reach first.")
+        @Option(
+                names = "--master",
+                required = true,
+                paramLabel = "HOST:PORT",
+                description = "The master, whose current offset the node must reach first.")
         private String master = "";
 
         @Option(
@@ -86,10 +90,16 @@ public final class TransferCommand {
                 description = "Passwords of the user replicaset:backup, one per line.")
         private Path passwordFile = Path.of("");
 
-        @Option(names = "--tls", paramLabel = "FOLDER", description = "A directory with the nodes' tls.crt, tls.key and ca.crt.")
+        @Option(
+                names = "--tls",
+                paramLabel = "FOLDER",
+                description = "A directory with the nodes' tls.crt, tls.key and ca.crt.")
         private @Nullable Path tls;
 
-        @Option(names = "--discard", paramLabel = "PATH", description = "A file from an earlier attempt, to remove first.")
+        @Option(
+                names = "--discard",
+                paramLabel = "PATH",
+                description = "A file from an earlier attempt, to remove first.")
         private List<String> discarded = new ArrayList<>();
 
         @Override
@@ -103,7 +113,9 @@ public final class TransferCommand {
                     archive.remove(earlier);
                 } catch (IOException refused) {
                     // Credentials without delete permission are good practice, and must not fail the backup.
-                    spec.commandLine().getOut().println("Cannot remove the files of an earlier attempt: " + PlainReason.of(refused));
+                    spec.commandLine()
+                            .getOut()
+                            .println("Cannot remove the files of an earlier attempt: " + PlainReason.of(refused));
                 }
             }
             return source.saveTo(archive, path).line();
@@ -135,7 +147,10 @@ public final class TransferCommand {
         @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
         private String path = "";
 
-        @Option(names = "--sha256", paramLabel = "HEX", description = "The expected checksum. Default: read from PATH.sha256.")
+        @Option(
+                names = "--sha256",
+                paramLabel = "HEX",
+                description = "The expected checksum. Default: read from PATH.sha256.")
         private @Nullable String sha256;
 
         @Option(names = "--into", required = true, paramLabel = "FOLDER", description = "The node's data directory.")

@@ -10,7 +10,8 @@ final class KubernetesFieldDescriptions {
             Map.entry("podAffinity", "Pods that a data node should run near."),
             Map.entry("podAntiAffinity", "Pods that a data node should run apart from."),
             Map.entry(
-                    "preferredDuringSchedulingIgnoredDuringExecution", "Preferences: the scheduler adds up their weights."),
+                    "preferredDuringSchedulingIgnoredDuringExecution",
+                    "Preferences: the scheduler adds up their weights."),
             Map.entry("requiredDuringSchedulingIgnoredDuringExecution", "Requirements that the scheduler must meet."),
             Map.entry("weight", "Weight of the preference, 1 to 100."),
             Map.entry("preference", "The preferred Kubernetes nodes."),
@@ -24,8 +25,7 @@ final class KubernetesFieldDescriptions {
             Map.entry("labelSelector", "Selects the pods by their labels."),
             Map.entry("namespaceSelector", "Selects the pods' namespaces by their labels."),
             Map.entry("namespaces", "Names of the pods' namespaces. Default: that of the set."),
-            Map.entry(
-                    "topologyKey", "Node label that defines a topology domain, such as kubernetes.io/hostname."),
+            Map.entry("topologyKey", "Node label that defines a topology domain, such as kubernetes.io/hostname."),
             Map.entry("maxSkew", "Maximum difference in pods between two topology domains."),
             Map.entry("minDomains", "Minimum number of topology domains."),
             Map.entry("whenUnsatisfiable", "DoNotSchedule, or ScheduleAnyway."),

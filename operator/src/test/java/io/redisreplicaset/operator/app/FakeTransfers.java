@@ -90,7 +90,8 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
                     .filter(each -> each.getName().equals(mount.getName()))
                     .findFirst()
                     .orElseThrow();
-            Path mountDirectory = Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
+            Path mountDirectory =
+                    Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
             if (volume.getSecret() != null) {
                 Secret secret = client.secrets()
                         .inNamespace(namespace)

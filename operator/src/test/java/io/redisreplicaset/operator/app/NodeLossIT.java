@@ -63,7 +63,8 @@ final class NodeLossIT {
                     .isEqualTo(lost.getMetadata().getUid());
 
             setReady(lost.getSpec().getNodeName(), "Unknown");
-            await().atMost(TIMEOUT).until(() -> !here.eventMessages("PodReplaced").isEmpty());
+            await().atMost(TIMEOUT)
+                    .until(() -> !here.eventMessages("PodReplaced").isEmpty());
             set.awaitRunning();
             assertThat(uid(here, name)).isNotEqualTo(lost.getMetadata().getUid());
 
@@ -95,7 +96,8 @@ final class NodeLossIT {
             assertThat(uid(here, name)).isEqualTo(lost.getMetadata().getUid());
 
             set.patch("{nodeFailure: {replaceVolumeAfterSeconds: 1}}");
-            await().atMost(TIMEOUT).until(() -> !here.eventMessages("VolumeReplaced").isEmpty());
+            await().atMost(TIMEOUT)
+                    .until(() -> !here.eventMessages("VolumeReplaced").isEmpty());
             set.awaitRunning();
 
             assertThat(NodeVolumes.mountedBy(pod(here, name))).contains("data-" + name + "-r1");
@@ -191,8 +193,8 @@ final class NodeLossIT {
                 bind(pod(here, "cache-" + ordinal), hosts[ordinal]);
             }
             await().atMost(TIMEOUT)
-                    .until(() ->
-                            here.call(here.set().master(), "SET", "key", "value").equals("OK"));
+                    .until(() -> here.call(here.set().master(), "SET", "key", "value")
+                            .equals("OK"));
             return here;
         } catch (RuntimeException | AssertionError failed) {
             here.close();

@@ -99,7 +99,10 @@ final class ObstaclesIT {
                     {apiVersion: v1, kind: Pod, metadata: {name: cache-0, namespace: crowded},
                      spec: {containers: [{name: a, image: a}]}}""");
             here.set().create("{replicas: 1}");
-            awaitObstacle(here, "NameConflict", "Pod cache-0 already exists and is not owned by this set. Delete that object");
+            awaitObstacle(
+                    here,
+                    "NameConflict",
+                    "Pod cache-0 already exists and is not owned by this set. Delete that object");
 
             HasMetadata quota = create("""
                     {apiVersion: v1, kind: ResourceQuota, metadata: {name: team, namespace: crowded},
@@ -111,8 +114,8 @@ final class ObstaclesIT {
 
             pods.withName("cache-0").delete();
             client.resource(quota).delete();
-            Pod pod = await().atMost(TIMEOUT)
-                    .until(() -> pods.withName("cache-0").get(), Objects::nonNull);
+            Pod pod =
+                    await().atMost(TIMEOUT).until(() -> pods.withName("cache-0").get(), Objects::nonNull);
             client.raw("/api/v1/namespaces/crowded/pods/cache-0/binding", "POST", """
                     {"metadata": {"name": "cache-0"}, "target": {"kind": "Node", "name": "worker"}}""");
             create("""

@@ -149,12 +149,14 @@ final class OperatorIT {
                         .allMatch(pod ->
                                 PodAddresses.isForEndpoints(pod.getStatus().getPodIP())),
                 "only root can give pods addresses that an EndpointSlice may hold");
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
 
         String killed = set.master();
         kubelet.kill(killed);
         await().atMost(TIMEOUT).until(() -> !killed.equals(set.status().master()));
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
 
         client().discovery()
                 .v1()
@@ -162,7 +164,8 @@ final class OperatorIT {
                 .inNamespace(namespace)
                 .withName("cache-master")
                 .delete();
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(set.masterEndpoint()).isEqualTo(set.master()));
     }
 
     @Test
@@ -179,8 +182,9 @@ final class OperatorIT {
             Map<String, String> before = set.versions();
             operator = operator("operator-" + (fresh + 1));
             awaitMetrics("rrs_operator_set_nodes_ready{namespace=\"" + namespace + "\",set=\"cache\"}");
-            hasFoundNothing =
-                    await().pollDelay(QUIET_PERIOD).until(set::versions, _ -> true).equals(before);
+            hasFoundNothing = await().pollDelay(QUIET_PERIOD)
+                    .until(set::versions, _ -> true)
+                    .equals(before);
         }
 
         assertThat(hasFoundNothing).as("one of them changes nothing").isTrue();

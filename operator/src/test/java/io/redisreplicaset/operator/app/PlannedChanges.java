@@ -92,8 +92,8 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
                 .list()
                 .getItems();
         boolean haveAll = pvcs.stream()
-                .allMatch(pvc -> new Quantity(size)
-                        .equals(pvc.getStatus().getCapacity().get("storage")));
+                .allMatch(pvc ->
+                        new Quantity(size).equals(pvc.getStatus().getCapacity().get("storage")));
         for (PersistentVolumeClaim pvc : pvcs) {
             pvc.setStatus(new PersistentVolumeClaimStatusBuilder()
                     .withPhase("Bound")

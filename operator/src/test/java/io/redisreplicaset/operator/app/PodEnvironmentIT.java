@@ -82,7 +82,8 @@ final class PodEnvironmentIT {
 
         here.set().patch("{podTemplate: {containers: [{name: a, image: a, comand: [b]}]}}");
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains("comand")));
+                .untilAsserted(() ->
+                        assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains("comand")));
     }
 
     @Test

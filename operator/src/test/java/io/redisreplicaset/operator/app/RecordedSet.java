@@ -51,7 +51,8 @@ record RecordedSet(Recording recording) {
     /// Restores the set into a namespace exactly as recorded, without passing it through the current model classes.
     void restore(KubernetesClient client, String namespace, Path disks) throws IOException {
         copy(recording.directory().resolve(VOLUMES), disks);
-        List<JsonNode> trees = YAML.readTree(recording.directory().resolve(OBJECTS).toFile())
+        List<JsonNode> trees = YAML.readTree(
+                        recording.directory().resolve(OBJECTS).toFile())
                 .valueStream()
                 .toList();
         ObjectNode set = (ObjectNode) trees.getFirst();

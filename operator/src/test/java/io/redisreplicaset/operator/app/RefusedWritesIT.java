@@ -48,8 +48,8 @@ final class RefusedWritesIT {
 
             here.set().patch("{podLabels: {team: shop}}");
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+                    .untilAsserted(() ->
+                            assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
             here.failOver();
 
             deleteRules();
@@ -116,8 +116,8 @@ final class RefusedWritesIT {
 
             accounts.delete();
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+                    .untilAsserted(() ->
+                            assertThat(here.eventMessages("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
 
             here.failOver();
         }

@@ -66,7 +66,8 @@ final class RrsMainTest {
                 .containsExactly(
                         "rrs operator: Invalid value for option '--port': 'http' is not an int. See rrs operator --help",
                         "rrs operator: Invalid value for --port: wanted 0 to 65535, got 99999. See rrs operator --help",
-                        "rrs operator: Invalid value for --namespaces: 'Bank' is not a valid namespace " + "name. See rrs operator --help");
+                        "rrs operator: Invalid value for --namespaces: 'Bank' is not a valid namespace "
+                                + "name. See rrs operator --help");
     }
 
     @Test

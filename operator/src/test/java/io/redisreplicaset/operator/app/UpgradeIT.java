@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.UpgradeCluster.UPGRADE_TIMEOUT;
 import static io.redisreplicaset.operator.app.UpgradeCluster.THREE_NODES;
+import static io.redisreplicaset.operator.app.UpgradeCluster.UPGRADE_TIMEOUT;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitDigest;
 import static io.redisreplicaset.operator.app.UpgradeCluster.awaitRunning;
 import static io.redisreplicaset.operator.app.UpgradeCluster.call;

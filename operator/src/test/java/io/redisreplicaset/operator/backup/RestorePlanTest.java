@@ -43,9 +43,9 @@ final class RestorePlanTest {
         set.getMetadata().setAnnotations(Map.of(SetIdentity.ANNOTATION, "earlier"));
         assertThat(plan(Optional.of(good))).as("without volumes").isInstanceOf(RestorePlan.From.class);
 
-        set.setSpec(
-                BackupFixtures.set("{bootstrap: {fromBackup: {name: day-1}}, persistence: {enabled: true, size: 1Gi}}", 0)
-                        .getSpec());
+        set.setSpec(BackupFixtures.set(
+                        "{bootstrap: {fromBackup: {name: day-1}}, persistence: {enabled: true, size: 1Gi}}", 0)
+                .getSpec());
 
         assertThat(plan(Optional.of(good))).isEqualTo(new RestorePlan.Nothing());
     }

@@ -58,7 +58,10 @@ final class ClusterBench {
 
     @Test
     void a_switchover() throws IOException, InterruptedException {
-        new DisruptionRounds(CLUSTER, set).switchOver().withoutALostConnection().report("planned switchover", MAX_SWITCHOVER);
+        new DisruptionRounds(CLUSTER, set)
+                .switchOver()
+                .withoutALostConnection()
+                .report("planned switchover", MAX_SWITCHOVER);
     }
 
     @Test

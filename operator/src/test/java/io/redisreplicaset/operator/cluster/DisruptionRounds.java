@@ -78,7 +78,8 @@ final class DisruptionRounds {
     }
 
     /// @param replyMillis how long the client waits for a reply before it connects again
-    DisruptionRounds disrupt(int replyMillis, Disruption disruption, Disruption recovery) throws IOException, InterruptedException {
+    DisruptionRounds disrupt(int replyMillis, Disruption disruption, Disruption recovery)
+            throws IOException, InterruptedException {
         for (int round = 0; round < COUNT; round++) {
             preparation.to(set.awaitRunning(3).master());
             String master = set.master();

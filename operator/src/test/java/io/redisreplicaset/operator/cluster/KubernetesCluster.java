@@ -61,9 +61,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
             var own = running.client().namespaces().withName(namespace());
             own.delete();
             // Wait, or the next test class would share the cluster with terminating pods.
-            await("the end of namespace " + namespace())
-                    .atMost(UserSet.TIMEOUT)
-                    .until(() -> own.get() == null);
+            await("the end of namespace " + namespace()).atMost(UserSet.TIMEOUT).until(() -> own.get() == null);
         }
         if (workers != null) {
             workers.restoreCount();

@@ -86,7 +86,8 @@ final class NodeLossBench {
         for (int round = 0; round < DisruptionRounds.COUNT; round++) {
             CLUSTER.operator().awaitAllReady();
             ProcessHandle master = process(set.awaitSpread().master());
-            try (PacedWriter service = set.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
+            try (PacedWriter service =
+                            set.writer(PacedWriter.SHORT_REPLY_MILLIS).warmedUp();
                     PacedWriter sentinel =
                             set.sentinelWriter(PacedWriter.SHORT_REPLY_MILLIS).warmedUp()) {
                 Script.run("config/cluster/api-server", "stop").orThrow();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.operator.RealNode;
-import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.FailoverTimeline;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import org.junit.jupiter.api.Test;
 
 final class FullMemoryHoldTest {
@@ -30,14 +30,19 @@ final class FullMemoryHoldTest {
     @Test
     void a_higher_maxmemory_ends_the_hold_at_once() {
         assertThat(isFullAt(0, master(80).full())).isTrue();
-        assertThat(isFullAt(1, ObservedNodeBuilder.master(0).withMemory(120, 0, 304).using(80)))
+        assertThat(isFullAt(
+                        1, ObservedNodeBuilder.master(0).withMemory(120, 0, 304).using(80)))
                 .isFalse();
     }
 
     @Test
     void a_replica_starts_no_hold() {
         assertThat(isFullAt(
-                        0, ObservedNodeBuilder.replica(0).withMemory(80, 0, 256).using(80).full()))
+                        0,
+                        ObservedNodeBuilder.replica(0)
+                                .withMemory(80, 0, 256)
+                                .using(80)
+                                .full()))
                 .isTrue();
         assertThat(isFullAt(1, master(79))).isFalse();
     }

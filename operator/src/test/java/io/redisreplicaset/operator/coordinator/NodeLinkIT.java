@@ -52,7 +52,8 @@ final class NodeLinkIT {
     @BeforeAll
     static void startNode(@TempDir Path temporary) throws IOException {
         directory = temporary;
-        node = RealNode.start(directory, FreePorts.findConsecutive(1), SET_ID, "cache-0").awaitAnswer();
+        node = RealNode.start(directory, FreePorts.findConsecutive(1), SET_ID, "cache-0")
+                .awaitAnswer();
     }
 
     @AfterAll
@@ -204,7 +205,8 @@ final class NodeLinkIT {
                 return setId;
             }
         };
-        return new NodeLink(name, new Address("127.0.0.1", node.port()), runtime, poll, clock, notifications::incrementAndGet);
+        return new NodeLink(
+                name, new Address("127.0.0.1", node.port()), runtime, poll, clock, notifications::incrementAndGet);
     }
 
     /// Retries the command until it gets a reply, because the 300 ms timeout is short for a data node that has just

@@ -56,7 +56,11 @@ final class NodeTlsIT {
         words.addAll(
                 List.of("--tls-ca-cert-file", directory.resolve("trusted.crt").toString()));
         node = RealNode.start(
-                directory, FreePorts.findConsecutive(1), new FakeRuntime().setId(), "cache-0", words.toArray(String[]::new));
+                directory,
+                FreePorts.findConsecutive(1),
+                new FakeRuntime().setId(),
+                "cache-0",
+                words.toArray(String[]::new));
     }
 
     private static void writeCredentials(Credentials credentials) throws IOException {

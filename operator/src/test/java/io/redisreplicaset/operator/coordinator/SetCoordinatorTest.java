@@ -57,8 +57,7 @@ final class SetCoordinatorTest {
     }
 
     @Test
-    void a_failed_node_creation_is_retried_and_does_not_block_the_others()
-            throws InterruptedException {
+    void a_failed_node_creation_is_retried_and_does_not_block_the_others() throws InterruptedException {
         AtomicInteger tries = new AtomicInteger();
         FakeRuntime runtime = new FakeRuntime() {
             @Override
@@ -93,7 +92,8 @@ final class SetCoordinatorTest {
         clock.advance(Duration.ofSeconds(1));
         coordinator.reconcile();
 
-        assertThat(runtime.emittedEvents).containsExactly("ScaledUp: Scaling from 3 to 4 nodes", "NodeCreated: Creating node cache-3");
+        assertThat(runtime.emittedEvents)
+                .containsExactly("ScaledUp: Scaling from 3 to 4 nodes", "NodeCreated: Creating node cache-3");
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Observation;
 import java.util.function.UnaryOperator;
@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class StatusDiffTest {
     @Test
     void offsets_and_ages_are_ignored() {
-        assertThat(differ(ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(1).at(99_999).withHeartbeatAge(240)))
+        assertThat(differ(
+                        ObservedNodeBuilder.replica(1),
+                        ObservedNodeBuilder.replica(1).at(99_999).withHeartbeatAge(240)))
                 .isFalse();
         assertThat(differ(
                         ObservedNodeBuilder.replica(1).withoutLink(100),
@@ -25,7 +27,9 @@ final class StatusDiffTest {
 
     @Test
     void the_first_heartbeat_of_a_peer_is_a_change() {
-        assertThat(differ(ObservedNodeBuilder.replica(1).withHeartbeatAge(-1), ObservedNodeBuilder.replica(1).withHeartbeatAge(0)))
+        assertThat(differ(
+                        ObservedNodeBuilder.replica(1).withHeartbeatAge(-1),
+                        ObservedNodeBuilder.replica(1).withHeartbeatAge(0)))
                 .isTrue();
     }
 
@@ -33,12 +37,18 @@ final class StatusDiffTest {
     void the_memory_budget_of_the_master_is_compared_and_its_usage_is_not() {
         ObservedNodeBuilder before = ObservedNodeBuilder.master(0).withMemory(80, 0, 256);
 
-        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 0, 256).using(50)))
+        assertThat(differ(
+                        before,
+                        ObservedNodeBuilder.master(0).withMemory(80, 0, 256).using(50)))
                 .isFalse();
-        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 0, 256).full()))
+        assertThat(differ(
+                        before,
+                        ObservedNodeBuilder.master(0).withMemory(80, 0, 256).full()))
                 .isTrue();
-        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 200, 256))).isTrue();
-        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 0, 300))).isTrue();
+        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 200, 256)))
+                .isTrue();
+        assertThat(differ(before, ObservedNodeBuilder.master(0).withMemory(80, 0, 300)))
+                .isTrue();
     }
 
     static Stream<UnaryOperator<ObservedNodeBuilder>> changes() {
@@ -64,7 +74,8 @@ final class StatusDiffTest {
     @Test
     void becoming_unreachable_is_a_change_and_staying_unreachable_is_not() {
         Observation<NodeStatus> known = observation(ObservedNodeBuilder.replica(1));
-        Observation<NodeStatus> unknown = observation(ObservedNodeBuilder.replica(1).silent());
+        Observation<NodeStatus> unknown =
+                observation(ObservedNodeBuilder.replica(1).silent());
 
         assertThat(StatusDiff.differ(known, unknown)).isTrue();
         assertThat(StatusDiff.differ(unknown, known)).isTrue();

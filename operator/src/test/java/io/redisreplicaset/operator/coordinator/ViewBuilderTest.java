@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
+import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.MasterEndpoint;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
@@ -139,7 +139,8 @@ final class ViewBuilderTest {
         answers.reports(ObservedNodeBuilder.master(0));
         observe(NOW, process("cache-0", "a", true));
         answers.reports(ObservedNodeBuilder.master(0).ofEpoch(2));
-        SetRecord later = RECORD.withMaster(new MasterRecord(ObservedNodeBuilder.master(0).voter(), 2), 1);
+        SetRecord later =
+                RECORD.withMaster(new MasterRecord(ObservedNodeBuilder.master(0).voter(), 2), 1);
 
         assertThat(view.build(List.of(process("cache-0", "b", true)), Optional.empty(), later, NOW.plusSeconds(1))
                         .nodes()
@@ -178,7 +179,8 @@ final class ViewBuilderTest {
     void remembers_since_when_clients_are_routed_to_a_node() {
         assertThat(routedTo("cache-0", NOW)).isEqualTo(new MasterEndpoint("cache-0", NOW));
         assertThat(routedTo("cache-0", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-0", NOW));
-        assertThat(routedTo("cache-1", NOW.plusSeconds(9))).isEqualTo(new MasterEndpoint("cache-1", NOW.plusSeconds(9)));
+        assertThat(routedTo("cache-1", NOW.plusSeconds(9)))
+                .isEqualTo(new MasterEndpoint("cache-1", NOW.plusSeconds(9)));
     }
 
     private MasterEndpoint routedTo(String node, Instant now) {

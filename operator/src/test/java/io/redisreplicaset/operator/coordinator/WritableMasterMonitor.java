@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.coordinator;
 
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -21,7 +21,8 @@ final class NodeImageTest {
 
     @Test
     void a_new_set_runs_the_default() {
-        assertThat(NodeImage.of(withoutImage, RedisReplicaSetStatus.empty(), NEW)).isEqualTo(NEW);
+        assertThat(NodeImage.of(withoutImage, RedisReplicaSetStatus.empty(), NEW))
+                .isEqualTo(NEW);
     }
 
     @Test
@@ -33,8 +34,8 @@ final class NodeImageTest {
     void the_new_default_waits_until_nothing_is_wrong_with_the_set() {
         assertThat(NodeImage.next(withoutImage, runsOld, NEW, Phase.RUNNING)).isEqualTo(NEW);
         assertThat(EnumSet.complementOf(EnumSet.of(Phase.RUNNING, Phase.UPDATING)))
-                .allSatisfy(phase ->
-                        assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase)).isEqualTo(OLD));
+                .allSatisfy(phase -> assertThat(NodeImage.next(withoutImage, runsOld, NEW, phase))
+                        .isEqualTo(OLD));
     }
 
     /// The first pods with the image never became ready, and the operator was then rolled back or fixed.
@@ -50,7 +51,8 @@ final class NodeImageTest {
                 RedisReplicaSetStatus.empty().toBuilder().image(OLD).build();
 
         assertThat(NodeImage.of(withoutImage, neverBegan, NEW)).isEqualTo(NEW);
-        assertThat(NodeImage.next(withoutImage, neverBegan, NEW, Phase.CREATING)).isEqualTo(NEW);
+        assertThat(NodeImage.next(withoutImage, neverBegan, NEW, Phase.CREATING))
+                .isEqualTo(NEW);
     }
 
     @Test

@@ -80,7 +80,8 @@ final class SetObjectsTest {
         assertThat(dataPvc.getMetadata().getName()).isEqualTo("data-cache-2");
         assertThat(dataPvc.getSpec().getStorageClassName()).isEqualTo("fast");
         assertThat(dataPvc.getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
-        assertThat(dataPvc.getSpec().getResources().getRequests().get("storage")).hasToString("5Gi");
+        assertThat(dataPvc.getSpec().getResources().getRequests().get("storage"))
+                .hasToString("5Gi");
         assertThat(dataPvc("persistence: {enabled: true, size: 5Gi}").getSpec().getStorageClassName())
                 .isNull();
     }

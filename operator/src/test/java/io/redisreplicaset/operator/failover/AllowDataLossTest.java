@@ -9,9 +9,9 @@ import static io.redisreplicaset.operator.failover.ElectionUnderTest.won;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

@@ -7,13 +7,13 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.LastFailover;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,8 @@ final class CompletionTest {
 
     @Test
     void a_coordinator_that_completes_a_foreign_attempt_also_routes_the_clients() {
-        SetFixture set = promoted(FailoverKind.FAILOVER, "operator/0", 1).clientsRoutedTo("cache-0", Duration.ofHours(1));
+        SetFixture set =
+                promoted(FailoverKind.FAILOVER, "operator/0", 1).clientsRoutedTo("cache-0", Duration.ofHours(1));
 
         assertThat(StepUnderTest.of(set).all(Action.RouteClients.class))
                 .containsExactly(new Action.RouteClients("cache-1", EPOCH));

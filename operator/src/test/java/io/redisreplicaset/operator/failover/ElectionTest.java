@@ -14,11 +14,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
-import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.PeerReport;
-import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.time.Duration;
@@ -219,7 +219,8 @@ final class ElectionTest {
 
         set.node(1).rootEpoch = 8;
         assertThat(lacking(failover(set)))
-                .isEqualTo(new ElectionResult.Lacking("all nodes that voted hold an unrelated data set (different root epoch)", true));
+                .isEqualTo(new ElectionResult.Lacking(
+                        "all nodes that voted hold an unrelated data set (different root epoch)", true));
     }
 
     @Test
@@ -265,7 +266,8 @@ final class ElectionTest {
         set.node(1).holds(0, 0);
         set.node(2).holds(0, 0);
 
-        assertThat(lacking(failover(set)).why()).isEqualTo("the reachable voters are empty, and other nodes may hold data");
+        assertThat(lacking(failover(set)).why())
+                .isEqualTo("the reachable voters are empty, and other nodes may hold data");
     }
 
     @Test

@@ -8,13 +8,13 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
@@ -189,14 +189,15 @@ final class FailoverMachineTest {
 
     @Test
     void a_switchover_waits_until_enough_can_promise_and_says_so() {
-        SetFixture set = SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).with(2, NodeFixture::silent);
+        SetFixture set =
+                SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).with(2, NodeFixture::silent);
 
         StepUnderTest step = StepUnderTest.of(set);
 
         assertThat(step.saved()).isEmpty();
         assertThat(step.step().phaseReason())
-                .isEqualTo("2 of 3 nodes serve; the switchover waits: 2 intact of 3 voters are needed, 1 " + "available;"
-                        + " the disk of cache-0 cannot store a vote: Read-only file system");
+                .isEqualTo("2 of 3 nodes serve; the switchover waits: 2 intact of 3 voters are needed, 1 "
+                        + "available;" + " the disk of cache-0 cannot store a vote: Read-only file system");
         set.with(2, node -> node.answers = true);
         assertThat(begun(StepUnderTest.of(set)).kind()).isEqualTo(FailoverKind.SWITCHOVER);
     }
@@ -228,7 +229,8 @@ final class FailoverMachineTest {
 
     @Test
     void a_master_that_cannot_promise_is_relieved_before_its_promise_is_needed() {
-        SetFixture set = SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).learner(3);
+        SetFixture set =
+                SetFixture.running(3).with(0, NodeFixture::onReadOnlyDisk).learner(3);
         set.replicas = 4;
         set.with(3, node -> node.promisedEpoch = 2);
 

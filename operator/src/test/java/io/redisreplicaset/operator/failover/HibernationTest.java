@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

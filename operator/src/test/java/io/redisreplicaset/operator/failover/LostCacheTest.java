@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.DataLoss;
-import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.StorageKind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,9 @@ final class LostCacheTest {
     }
 
     private static SetFixture onNewDisks(SetFixture set) {
-        return set.with(0, NodeFixture::onNewDisk).with(1, NodeFixture::onNewDisk).with(2, NodeFixture::onNewDisk);
+        return set.with(0, NodeFixture::onNewDisk)
+                .with(1, NodeFixture::onNewDisk)
+                .with(2, NodeFixture::onNewDisk);
     }
 
     @Test

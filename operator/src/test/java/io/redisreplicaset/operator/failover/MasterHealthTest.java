@@ -107,13 +107,15 @@ final class MasterHealthTest {
     void readiness_and_probe_do_not_depose_a_master_that_a_majority_reaches() {
         assertThat(isSuspected(unready(SetFixture.running(3)).with(0, NodeFixture::silent)))
                 .isTrue();
-        assertThat(isSuspected(losesConnection(unready(SetFixture.running(3)), 1).with(0, NodeFixture::silent)))
+        assertThat(isSuspected(
+                        losesConnection(unready(SetFixture.running(3)), 1).with(0, NodeFixture::silent)))
                 .isTrue();
     }
 
     @Test
     void a_majority_of_the_others_and_bad_readiness_depose() {
-        assertThat(isDead(losesConnection(unready(SetFixture.running(3)), 1, 2))).isTrue();
+        assertThat(isDead(losesConnection(unready(SetFixture.running(3)), 1, 2)))
+                .isTrue();
     }
 
     @Test
@@ -159,7 +161,8 @@ final class MasterHealthTest {
     void the_votes_alone_depose_after_twice_the_timeout() {
         assertThat(isSuspected(missesHeartbeatsFor(SetFixture.running(3), 3_999, 1, 2)))
                 .isTrue();
-        assertThat(isDead(missesHeartbeatsFor(SetFixture.running(3), 4_000, 1, 2))).isTrue();
+        assertThat(isDead(missesHeartbeatsFor(SetFixture.running(3), 4_000, 1, 2)))
+                .isTrue();
     }
 
     @Test
@@ -282,7 +285,8 @@ final class MasterHealthTest {
 
     @Test
     void of_two_voters_the_votes_alone_depose_never() {
-        assertThat(isDead(missesHeartbeatsFor(SetFixture.running(2), 60_000, 1))).isFalse();
+        assertThat(isDead(missesHeartbeatsFor(SetFixture.running(2), 60_000, 1)))
+                .isFalse();
     }
 
     @Test

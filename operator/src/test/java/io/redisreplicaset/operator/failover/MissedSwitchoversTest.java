@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
-import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,8 @@ final class MissedSwitchoversTest {
     private CoordinatorState memory = StepUnderTest.watching(set);
 
     private void cordon(String... nodes) {
-        set.hosts = new KubernetesNodes(Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
+        set.hosts = new KubernetesNodes(
+                Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
     }
 
     private StepUnderTest step() {

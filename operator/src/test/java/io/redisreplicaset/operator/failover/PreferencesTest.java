@@ -6,10 +6,10 @@ import static io.redisreplicaset.operator.failover.ElectionUnderTest.winner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
-import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.SetRecord;
 import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Deadlines;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Voter;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
@@ -112,7 +112,8 @@ final class RetainedVolumesTest {
 
         assertThat(lacking(forecast(set)))
                 .isEqualTo(new ElectionResult.Lacking(
-                        "3 intact of 5 voters are needed, 2 available; the data comes from a set of 5 nodes: " + "set replicas: 5 so that all of them can vote",
+                        "3 intact of 5 voters are needed, 2 available; the data comes from a set of 5 nodes: "
+                                + "set replicas: 5 so that all of them can vote",
                         true));
 
         set.allowDataLoss = OptionalLong.of(0);
@@ -144,7 +145,8 @@ final class RetainedVolumesTest {
         set.node(2).rootEpoch = 3;
 
         assertThat(lacking(forecast(set)))
-                .isEqualTo(new ElectionResult.Lacking("the data nodes hold 2 unrelated data sets, with root epochs [1, 3]", true));
+                .isEqualTo(new ElectionResult.Lacking(
+                        "the data nodes hold 2 unrelated data sets, with root epochs [1, 3]", true));
     }
 
     /// All processes were killed before anything was saved, and then the status was lost too.

@@ -13,8 +13,8 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.resource.StatusRecordCodec;
 import io.redisreplicaset.operator.resource.StatusReport;
-import io.redisreplicaset.operator.topology.model.Attempt;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Attempt;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,8 @@ final class RunningDurabilityTest {
 
     @Test
     void a_record_that_names_another_mode_than_the_master_runs_is_corrected() {
-        SetFixture set = recorded(SetFixture.running(3), Durability.QUORUM).with(0, node -> node.runs(Durability.ASYNC));
+        SetFixture set =
+                recorded(SetFixture.running(3), Durability.QUORUM).with(0, node -> node.runs(Durability.ASYNC));
 
         set.record = StepUnderTest.of(set).requireSaved();
 

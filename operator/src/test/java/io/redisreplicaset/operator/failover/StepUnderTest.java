@@ -3,9 +3,9 @@ package io.redisreplicaset.operator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

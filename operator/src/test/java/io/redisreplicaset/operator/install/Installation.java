@@ -36,7 +36,9 @@ final class Installation {
             set.process().descendants().filter(node -> node.pid() == master).forEach(ProcessHandle::destroyForcibly);
 
             awaitThat(set, () -> set.output().contains("FailoverCompleted"));
-            awaitThat(set, () -> TestNodeClient.ask(port, "SET", "after", "written").equals("OK"));
+            awaitThat(
+                    set,
+                    () -> TestNodeClient.ask(port, "SET", "after", "written").equals("OK"));
             assertThat(TestNodeClient.pid(port)).isNotEqualTo(master);
             assertThat(TestNodeClient.ask(port, "MGET", "before", "after")).isEqualTo("kept written");
         }

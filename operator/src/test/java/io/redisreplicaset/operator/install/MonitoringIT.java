@@ -94,10 +94,10 @@ final class MonitoringIT {
     void alerts_ask_only_for_what_is_exported() {
         assertThat(alerts())
                 .isNotEmpty()
-                .allSatisfy(
-                        alert -> assertThat(EXPORTED.missingFor(alert.path("expr").asText()))
-                                .as(alert.path("alert").asText())
-                                .isEmpty());
+                .allSatisfy(alert -> assertThat(
+                                EXPORTED.missingFor(alert.path("expr").asText()))
+                        .as(alert.path("alert").asText())
+                        .isEmpty());
     }
 
     /// RrsWritesClosed is silent for a set that is read-only on purpose.

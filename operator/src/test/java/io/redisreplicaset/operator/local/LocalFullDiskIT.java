@@ -19,7 +19,8 @@ final class LocalFullDiskIT {
     private void write(RunningSet set, String key) {
         set.awaitThat("a write that is accepted", () -> {
             try {
-                return TestNodeClient.ask(set.port(), "SET", key, "x".repeat(10_000)).equals("OK");
+                return TestNodeClient.ask(set.port(), "SET", key, "x".repeat(10_000))
+                        .equals("OK");
             } catch (IOException notNow) {
                 return false;
             }
@@ -49,8 +50,7 @@ final class LocalFullDiskIT {
     }
 
     @Test
-    void failover_works_although_every_disk_is_full()
-            throws IOException, InterruptedException {
+    void failover_works_although_every_disk_is_full() throws IOException, InterruptedException {
         try (FullDisk disk = FullDisk.at(directory.resolve("data"))) {
             RunningSet set = RunningSet.start(directory, RunningSet.spec(3, "durability: Quorum"));
             try {

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Phase;
-import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

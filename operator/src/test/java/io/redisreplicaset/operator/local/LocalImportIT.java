@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.CutOverWriters;
+import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealRedis;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.SourceState;
@@ -52,7 +52,8 @@ final class LocalImportIT {
             awaitState(set, SourceState.FOLLOWING);
             assertThat(TestNodeClient.ask(set.port(), "INFO", "replication"))
                     .contains("role:slave", "master_port:" + redis.port(), "master_link_status:up");
-            assertThat(TestNodeClient.ask(set.port(), "ROLE")).startsWith("slave 127.0.0.1 " + redis.port() + " connected");
+            assertThat(TestNodeClient.ask(set.port(), "ROLE"))
+                    .startsWith("slave 127.0.0.1 " + redis.port() + " connected");
 
             redis.killAndStart();
             awaitState(set, SourceState.DIVERGED);
@@ -126,7 +127,8 @@ final class LocalImportIT {
     }
 
     private static void moveWrites(RunningSet from, RunningSet to, String cuttingOver) throws IOException {
-        try (var writers = new CutOverWriters(() -> TestNodeClient.open(from.port()), () -> TestNodeClient.open(to.port()))) {
+        try (var writers =
+                new CutOverWriters(() -> TestNodeClient.open(from.port()), () -> TestNodeClient.open(to.port()))) {
             from.awaitThat("writes", () -> writers.accepted() > 200);
             int failures = 0;
             to.skipOutput();

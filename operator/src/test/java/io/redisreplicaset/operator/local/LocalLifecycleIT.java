@@ -117,7 +117,8 @@ final class LocalLifecycleIT {
     @Test
     void a_run_whose_stdout_is_closed_exits_with_a_message() throws IOException, InterruptedException {
         Files.writeString(directory.resolve("cache.yaml"), RunningSet.spec(1));
-        Process process = RunningSet.command(directory, FreePorts.findConsecutive(130)).start();
+        Process process =
+                RunningSet.command(directory, FreePorts.findConsecutive(130)).start();
         try {
             try (BufferedReader head = process.inputReader()) {
                 assertThat(head.readLine()).startsWith("Set cache: ");
@@ -139,7 +140,8 @@ final class LocalLifecycleIT {
     }
 
     @Test
-    void a_second_run_on_the_same_directory_is_refused_and_the_first_continues() throws IOException, InterruptedException {
+    void a_second_run_on_the_same_directory_is_refused_and_the_first_continues()
+            throws IOException, InterruptedException {
         RunningSet first = start(RunningSet.spec(1)).awaitHealthy(1);
         List<Long> nodes = first.nodePids();
         RunningSet second = startOn(FreePorts.findConsecutive(130));

@@ -106,7 +106,8 @@ final class LocalPageIT {
         // The partitioned master is still running and knows neither the new master nor the new value.
         assertThat(TestNodeClient.ask(set.nodePort(old), "INFO", "replication"))
                 .contains("role:master", "connected_slaves:0");
-        assertThat(TestNodeClient.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
+        assertThat(TestNodeClient.ask(set.nodePort(old), "SET", "greeting", "astray"))
+                .isNotEqualTo("OK");
         return old;
     }
 

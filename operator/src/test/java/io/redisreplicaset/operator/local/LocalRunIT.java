@@ -10,8 +10,8 @@ import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.node.NodeConnection;
-import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.node.TestNodeClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +61,8 @@ final class LocalRunIT {
         for (int connection = 0; connection < 4; connection++) {
             assertThat(TestNodeClient.ask(set.replicaPort(), "GET", "greeting")).isEqualTo("hello");
         }
-        assertThat(TestNodeClient.ask(set.replicaPort(), "SET", "greeting", "no")).startsWith("-READONLY");
+        assertThat(TestNodeClient.ask(set.replicaPort(), "SET", "greeting", "no"))
+                .startsWith("-READONLY");
     }
 
     @Test
@@ -227,7 +228,8 @@ final class LocalRunIT {
 
             ofFront.assertAllContinue();
             ofSentinel.assertAllContinue();
-            assertThat(TestNodeClient.ask(set.nodePort(wanted), "GET", "front:n")).isEqualTo("3");
+            assertThat(TestNodeClient.ask(set.nodePort(wanted), "GET", "front:n"))
+                    .isEqualTo("3");
             assertThatIOException().isThrownBy(() -> TestNodeClient.ask(ofNode, "PING"));
         }
     }

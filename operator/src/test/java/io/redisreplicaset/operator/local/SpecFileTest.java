@@ -188,7 +188,8 @@ final class SpecFileTest {
         save(spec(3, "").replace("cache", "cash"));
 
         file.read();
-        assertThat(refusal(file)).isEqualTo(path() + ": metadata.name: wanted cache (a running set cannot be renamed), got cash");
+        assertThat(refusal(file))
+                .isEqualTo(path() + ": metadata.name: wanted cache (a running set cannot be renamed), got cash");
     }
 
     @Test

@@ -103,7 +103,8 @@ final class StateFileTest {
                 .hasLineCount(1)
                 .startsWith(path() + " cannot be used: ")
                 .doesNotContain("null")
-                .endsWith(". It records which node was master, so it was left unchanged. To start again " + "with no data, delete its directory");
+                .endsWith(". It records which node was master, so it was left unchanged. To start again "
+                        + "with no data, delete its directory");
         assertThat(path()).hasContent(text);
         assertThat(directory.toFile().list()).containsExactly("state.json");
     }

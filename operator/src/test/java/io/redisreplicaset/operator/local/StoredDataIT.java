@@ -63,8 +63,8 @@ final class StoredDataIT {
         try {
             await().atMost(RunningSet.TIMEOUT)
                     .ignoreExceptions()
-                    .untilAsserted(() ->
-                            assertThat(TestNodeClient.ask(port, "DEBUG", "DIGEST")).isEqualTo(digest));
+                    .untilAsserted(() -> assertThat(TestNodeClient.ask(port, "DEBUG", "DIGEST"))
+                            .isEqualTo(digest));
         } finally {
             node.destroyForcibly().onExit().join();
         }
@@ -89,7 +89,8 @@ final class StoredDataIT {
                         .as(node.name())
                         .isEqualTo(digest);
             }
-            assertThat(TestNodeClient.ask(set.port(), "SET", "after", "upgrade")).isEqualTo("OK");
+            assertThat(TestNodeClient.ask(set.port(), "SET", "after", "upgrade"))
+                    .isEqualTo("OK");
             return after;
         } finally {
             set.stop();

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.placement;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
-import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.placement.LostMembers.Decision;
 import io.redisreplicaset.operator.topology.NodeFixture;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,10 +66,17 @@ final class LostMembersTest {
         assertThat(decide(staleRecord, member, DEFAULTS).message()).contains("not replaced while no master");
     }
 
-@Test void a_member_is_kept_while_its_new_pod_would_be_refused() { SetFixture set = withSilentReplica(900);
-set.rolloutGates = MaintenanceIntent.DEFAULT.withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid")).rolloutGates();
+    @Test
+    void a_member_is_kept_while_its_new_pod_would_be_refused() {
+        SetFixture set = withSilentReplica(900);
+        set.rolloutGates = MaintenanceIntent.DEFAULT
+                .withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid"))
+                .rolloutGates();
 
-assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS)).isInstanceOfSatisfying(Decision.Wait.class, wait -> assertThat(wait.message()).contains("minDomains is invalid")); }
+        assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS))
+                .isInstanceOfSatisfying(
+                        Decision.Wait.class, wait -> assertThat(wait.message()).contains("minDomains is invalid"));
+    }
 
     @Test
     void a_wait_of_zero_turns_replacement_off() {
@@ -87,7 +94,13 @@ assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS)).is
         assertThat(decide(set.later(Duration.ofSeconds(60)), cache, DEFAULTS)).isInstanceOf(Decision.Replace.class);
 
         Member successor = new Member(
-                cache.name(), "next", cache.kubernetesNode(), cache.zone(), cache.pvc(), cache.lostKubernetesNode(), cache.mobility());
+                cache.name(),
+                "next",
+                cache.kubernetesNode(),
+                cache.zone(),
+                cache.pvc(),
+                cache.lostKubernetesNode(),
+                cache.mobility());
         assertThat(decide(set, successor, DEFAULTS))
                 .as("a new pod gets the full wait")
                 .isInstanceOf(Decision.Wait.class);

@@ -164,7 +164,8 @@ final class ProfilePlannerTest {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
         desired = desired("config: {hz: x}", "old", "old");
 
-        assertThat(runUntilIdle().message()).isEqualTo("spec.config[hz] is waiting for a reachable replica to validate it");
+        assertThat(runUntilIdle().message())
+                .isEqualTo("spec.config[hz] is waiting for a reachable replica to validate it");
         assertThat(calls).isEmpty();
     }
 
@@ -239,7 +240,8 @@ final class ProfilePlannerTest {
         for (int i = 0; i < 5_000; i++) {
             switch (random.nextInt(12)) {
                 case 0 ->
-                    desired = desired("auth: {rotationGraceSeconds: 0}", "c" + random.nextInt(3), "n" + random.nextInt(3));
+                    desired = desired(
+                            "auth: {rotationGraceSeconds: 0}", "c" + random.nextInt(3), "n" + random.nextInt(3));
                 case 1 -> states.put(List.of("a", "b", "c").get(random.nextInt(3)), State.OUT_OF_REACH);
                 case 2 -> states.clear();
                 default -> {}

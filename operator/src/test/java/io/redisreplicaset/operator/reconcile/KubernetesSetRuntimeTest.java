@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile;
-import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
-import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -20,6 +18,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.reconcile.pod.PodDryRun;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -72,7 +72,10 @@ final class ConditionReportTest {
     @Test
     void a_set_whose_nodes_are_ready_and_whose_master_does_not_answer_is_not() {
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.master(0).silent(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0).silent(),
+                                ObservedNodeBuilder.replica(1),
+                                ObservedNodeBuilder.replica(2)),
                         ConditionType.READY))
                 .isEqualTo("Ready False NoMaster: 3 of 3 nodes are ready, and none of them serves as master");
     }
@@ -80,7 +83,10 @@ final class ConditionReportTest {
     @Test
     void a_set_that_never_had_a_master_has_none() {
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.joining(0), ObservedNodeBuilder.joining(1), ObservedNodeBuilder.joining(2))
+                        ViewFixture.of(
+                                        ObservedNodeBuilder.joining(0),
+                                        ObservedNodeBuilder.joining(1),
+                                        ObservedNodeBuilder.joining(2))
                                 .with(SetRecord.initial("1")),
                         ConditionType.MASTER_AVAILABLE))
                 .startsWith("MasterAvailable False NoMaster: The set has no master yet: ");
@@ -89,9 +95,13 @@ final class ConditionReportTest {
     @Test
     void an_unresponsive_master_is_not_available() {
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.master(0).silent(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0).silent(),
+                                ObservedNodeBuilder.replica(1),
+                                ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
-                .isEqualTo("MasterAvailable False NoMaster: cache-0 does not serve as master: the master is " + "suspected to be down");
+                .isEqualTo("MasterAvailable False NoMaster: cache-0 does not serve as master: the master is "
+                        + "suspected to be down");
     }
 
     @Test
@@ -111,7 +121,10 @@ final class ConditionReportTest {
 
     @Test
     void a_master_that_cannot_promise_says_what_its_relief_waits_for() {
-        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0).onReadOnlyDisk(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2));
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0).onReadOnlyDisk(),
+                ObservedNodeBuilder.replica(1),
+                ObservedNodeBuilder.replica(2));
 
         assertThat(line(scene, ConditionType.MASTER_AVAILABLE))
                 .startsWith("MasterAvailable False DiskFailing: cache-0 is master of epoch 1 and may refuse writes,"
@@ -121,15 +134,22 @@ final class ConditionReportTest {
     @Test
     void a_master_that_reaches_no_majority_is_reported_as_rejecting_writes() {
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.master(0).withWritesClosed(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0).withWritesClosed(),
+                                ObservedNodeBuilder.replica(1),
+                                ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
-                .isEqualTo("MasterAvailable False WritesClosed: cache-0 is master of epoch 1 but rejects " + "writes: it cannot reach a majority of the set");
+                .isEqualTo("MasterAvailable False WritesClosed: cache-0 is master of epoch 1 but rejects "
+                        + "writes: it cannot reach a majority of the set");
     }
 
     @Test
     void a_master_that_holds_writes_for_a_switchover_is_available() {
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.master(0).paused(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)),
+                        ViewFixture.of(
+                                ObservedNodeBuilder.master(0).paused(),
+                                ObservedNodeBuilder.replica(1),
+                                ObservedNodeBuilder.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable True MasterServes: cache-0 is master of epoch 1");
     }
@@ -160,7 +180,8 @@ final class ConditionReportTest {
 
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
                 .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-1 does not exist; cache-2 does not answer;"
-                        + " cache-3 is doing a full sync from cache-0; cache-4 has not reached the current " + "epoch yet;"
+                        + " cache-3 is doing a full sync from cache-0; cache-4 has not reached the current "
+                        + "epoch yet;"
                         + " cache-5 has no link to cache-3; cache-6 is joining and has no upstream yet");
     }
 
@@ -179,10 +200,16 @@ final class ConditionReportTest {
     void both_groups_are_counted_while_a_change_of_voters_is_unfinished() {
         SetRecord record = ViewFixture.atRest().view().record();
         VoterGroup two = new VoterGroup(
-                List.of(ObservedNodeBuilder.master(0).voter(), ObservedNodeBuilder.replica(1).voter()), 2);
+                List.of(
+                        ObservedNodeBuilder.master(0).voter(),
+                        ObservedNodeBuilder.replica(1).voter()),
+                2);
 
         assertThat(line(
-                        ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).silent(), ObservedNodeBuilder.replica(2))
+                        ViewFixture.of(
+                                        ObservedNodeBuilder.master(0),
+                                        ObservedNodeBuilder.replica(1).silent(),
+                                        ObservedNodeBuilder.replica(2))
                                 .with(record.withVoters(record.config(), Optional.of(two))),
                         ConditionType.QUORUM_MET))
                 .isEqualTo("QuorumMet False VotersMissing: 2 of 3 voters answer, 2 are needed; 1 of 2 voters answer, 2"
@@ -197,9 +224,14 @@ final class ConditionReportTest {
 
     @Test
     void a_set_that_is_being_changed_progresses() {
-        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2), ObservedNodeBuilder.replica(3));
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1),
+                ObservedNodeBuilder.replica(2),
+                ObservedNodeBuilder.replica(3));
 
-        assertThat(line(scene, ConditionType.PROGRESSING)).isEqualTo("Progressing True Scaling: nodes are being removed");
+        assertThat(line(scene, ConditionType.PROGRESSING))
+                .isEqualTo("Progressing True Scaling: nodes are being removed");
     }
 
     @Test

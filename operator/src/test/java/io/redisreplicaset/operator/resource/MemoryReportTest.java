@@ -37,8 +37,9 @@ final class MemoryReportTest {
             720 | 0   | 0    | Use machines with 1456 MiB for each data node to hold 1080 MiB.
             """)
     void a_full_set_names_the_setting_that_binds(long maxMib, long configuredMib, long limitMib, String remedy) {
-        ObservedNodeBuilder master =
-                ObservedNodeBuilder.master(0).withMemory(maxMib, configuredMib, limitMib).full();
+        ObservedNodeBuilder master = ObservedNodeBuilder.master(0)
+                .withMemory(maxMib, configuredMib, limitMib)
+                .full();
 
         assertThat(condition(report(EMPTY, master), ConditionType.MEMORY_AVAILABLE)
                         .message())
@@ -47,7 +48,8 @@ final class MemoryReportTest {
 
     @Test
     void a_full_and_capped_set_is_healthy_for_gitops() {
-        RedisReplicaSetStatus status = HealthReport.describe(report(EMPTY, capped().full()), List.of(), ViewFixture.NOW);
+        RedisReplicaSetStatus status =
+                HealthReport.describe(report(EMPTY, capped().full()), List.of(), ViewFixture.NOW);
 
         assertThat(status.phaseReason()).isEqualTo("3 of 3 nodes serve; memory is full");
         assertThat(condition(status, ConditionType.READY).status()).isEqualTo(ConditionStatus.TRUE);
@@ -69,8 +71,8 @@ final class MemoryReportTest {
 
     @Test
     void the_suggested_limit_clears_both_conditions() {
-        RedisReplicaSetStatus status =
-                report(report(EMPTY, capped().full()), ObservedNodeBuilder.master(0).withMemory(200, 200, 400));
+        RedisReplicaSetStatus status = report(
+                report(EMPTY, capped().full()), ObservedNodeBuilder.master(0).withMemory(200, 200, 400));
 
         assertThat(condition(status, ConditionType.MAX_MEMORY_FITS).status()).isEqualTo(ConditionStatus.TRUE);
         assertThat(condition(status, ConditionType.MEMORY_AVAILABLE).status()).isEqualTo(ConditionStatus.TRUE);
@@ -85,7 +87,8 @@ final class MemoryReportTest {
 
     @Test
     void a_master_of_an_earlier_release_has_neither_condition() {
-        assertThat(report(report(EMPTY, capped()), ObservedNodeBuilder.master(0)).conditions())
+        assertThat(report(report(EMPTY, capped()), ObservedNodeBuilder.master(0))
+                        .conditions())
                 .extracting(SetCondition::type)
                 .doesNotContain(ConditionType.MEMORY_AVAILABLE, ConditionType.MAX_MEMORY_FITS);
     }
@@ -94,7 +97,9 @@ final class MemoryReportTest {
     void a_full_sync_that_does_not_fit_is_quoted() {
         String error = "could not load the full sync from its master: the data needs about 286.1 MB";
         ViewFixture scene = ViewFixture.of(
-                capped(), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2).inFullSync().failing(error));
+                capped(),
+                ObservedNodeBuilder.replica(1),
+                ObservedNodeBuilder.replica(2).inFullSync().failing(error));
 
         RedisReplicaSetStatus status = StatusReport.of(EMPTY, scene.view(), scene.step(), 1, "");
 

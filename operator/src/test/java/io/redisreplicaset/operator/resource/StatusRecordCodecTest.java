@@ -168,7 +168,8 @@ final class StatusRecordCodecTest {
         assertThatThrownBy(() -> StatusRecordCodec.read("1", status))
                 .isInstanceOf(StatusRecordCodec.NewerStatus.class)
                 .hasMessage("status.failover." + field
-                        + " has a value from a newer release, so this operator cannot manage the set. " + "Upgrade the operator");
+                        + " has a value from a newer release, so this operator cannot manage the set. "
+                        + "Upgrade the operator");
     }
 
     @Test

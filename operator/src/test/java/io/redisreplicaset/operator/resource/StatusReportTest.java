@@ -55,7 +55,10 @@ final class StatusReportTest {
 
     @Test
     void reports_loading_progress() {
-        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).loaded(40), ObservedNodeBuilder.replica(2))
+        ViewFixture scene = ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1).loaded(40),
+                        ObservedNodeBuilder.replica(2))
                 .wanting(3);
 
         assertThat(report(EMPTY, scene).phaseReason()).endsWith("; cache-1: 40 % of the data is loaded");
@@ -63,7 +66,10 @@ final class StatusReportTest {
 
     @Test
     void reports_the_progress_of_a_long_save() {
-        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).saved(60), ObservedNodeBuilder.replica(2))
+        ViewFixture scene = ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1).saved(60),
+                        ObservedNodeBuilder.replica(2))
                 .wanting(3);
 
         assertThat(report(EMPTY, scene).phaseReason()).endsWith("; cache-1: 60 % of the data is saved");
@@ -112,7 +118,10 @@ final class StatusReportTest {
 
     @Test
     void an_upstream_outside_the_set_is_reported_by_its_address() {
-        ViewFixture scene = ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).following(7), ObservedNodeBuilder.replica(2));
+        ViewFixture scene = ViewFixture.of(
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1).following(7),
+                ObservedNodeBuilder.replica(2));
 
         assertThat(report(EMPTY, scene).nodes().get(1).upstream()).isEqualTo("10.0.0.8:6379");
     }
@@ -120,10 +129,13 @@ final class StatusReportTest {
     @Test
     void an_unresponsive_node_has_only_the_fields_that_the_runtime_knows() {
         ViewFixture scene = ViewFixture.of(
-                ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2).silent());
+                ObservedNodeBuilder.master(0),
+                ObservedNodeBuilder.replica(1),
+                ObservedNodeBuilder.replica(2).silent());
 
         assertThat(report(EMPTY, scene).nodes().getLast())
-                .isEqualTo(new DataNodeStatus("cache-2", null, null, true, null, false, ViewFixture.REVISION, null, null));
+                .isEqualTo(
+                        new DataNodeStatus("cache-2", null, null, true, null, false, ViewFixture.REVISION, null, null));
     }
 
     @Test

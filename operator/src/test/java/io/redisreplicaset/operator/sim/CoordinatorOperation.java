@@ -62,7 +62,8 @@ enum CoordinatorOperation {
             case ROLLING_UPDATE -> () -> sim.changeIntent(intent -> IntentChange.revision(intent, "r2"));
             case SCALING_UP -> () -> sim.changeIntent(intent -> IntentChange.replicas(intent, 4));
             case SCALING_DOWN -> () -> sim.changeIntent(intent -> IntentChange.replicas(intent, 3));
-            case ANOTHER_WRITE_QUORUM -> () -> sim.changeIntent(intent -> IntentChange.writeQuorum(intent, OptionalInt.of(3)));
+            case ANOTHER_WRITE_QUORUM ->
+                () -> sim.changeIntent(intent -> IntentChange.writeQuorum(intent, OptionalInt.of(3)));
             case REPAIR_OF_A_CHAIN -> () -> at.loseDisk("n-1");
             case FENCING_OF_THE_MASTER -> wants(sim, Set.of("n-0"), false);
             case HIBERNATION -> wants(sim, Set.of(), true);
@@ -71,8 +72,8 @@ enum CoordinatorOperation {
     }
 
     private static Runnable wants(Sim sim, Set<String> fenced, boolean hibernated) {
-        return () ->
-                sim.changeIntent(intent -> intent.with(new MaintenanceIntent(2, RolloutGates.DEFAULT, fenced, hibernated)));
+        return () -> sim.changeIntent(
+                intent -> intent.with(new MaintenanceIntent(2, RolloutGates.DEFAULT, fenced, hibernated)));
     }
 
     boolean isDone(Schedule at) {

@@ -43,7 +43,9 @@ final class NodeCall {
 
     /// Handles the request's arrival at the data node.
     private void arrive() {
-        sim.cluster().processAt(host).ifPresentOrElse(process -> process.runIteration(() -> serve(process)), this::refuse);
+        sim.cluster()
+                .processAt(host)
+                .ifPresentOrElse(process -> process.runIteration(() -> serve(process)), this::refuse);
     }
 
     private void serve(NodeProcess process) {

@@ -60,8 +60,8 @@ final class PodObservations {
         }
         boolean restarted = masterRun
                 .filter(run -> run.epoch() == epoch)
-                .filter(run ->
-                        known.filter(reported -> !reported.runId().equals(run.runId())).isPresent())
+                .filter(run -> known.filter(reported -> !reported.runId().equals(run.runId()))
+                        .isPresent())
                 .isPresent();
         return new ObservedNode(
                 pod.name(),

@@ -238,10 +238,16 @@ enum ProtocolBug implements Mutation {
     }
 
     private static NodeStatus withEpoch(NodeStatus reportedStatus, long epoch) {
-        return with(reportedStatus, epoch, reportedStatus.historyEpoch(), writeQuorum(reportedStatus), reportedStatus.intact());
+        return with(
+                reportedStatus,
+                epoch,
+                reportedStatus.historyEpoch(),
+                writeQuorum(reportedStatus),
+                reportedStatus.intact());
     }
 
-    private static NodeStatus with(NodeStatus reportedStatus, long epoch, long historyEpoch, int writeQuorum, boolean intact) {
+    private static NodeStatus with(
+            NodeStatus reportedStatus, long epoch, long historyEpoch, int writeQuorum, boolean intact) {
         NodeStatus.History history = reportedStatus.history();
         NodeStatus.Marker marker = history.marker();
         return new NodeStatus(

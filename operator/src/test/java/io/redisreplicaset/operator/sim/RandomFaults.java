@@ -10,7 +10,8 @@ import java.util.SplittableRandom;
 
 /// Injects random faults, spec changes and rollouts into a run.
 final class RandomFaults implements Faults {
-    private static final Network.Conditions STORM = new Network.Conditions(VirtualTime.MS, 900 * VirtualTime.MS, 30, 20);
+    private static final Network.Conditions STORM =
+            new Network.Conditions(VirtualTime.MS, 900 * VirtualTime.MS, 30, 20);
 
     private final Sim sim;
     private final FaultMix mix;

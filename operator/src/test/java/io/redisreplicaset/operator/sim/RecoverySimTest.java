@@ -213,7 +213,9 @@ final class RecoverySimTest {
     void an_update_comes_to_its_end_although_the_user_wants_a_certain_master() {
         Schedule at = begun(QUORUM.with(TopologyType.CHAIN));
 
-        at.sim().changeIntent(intent -> IntentChange.revision(IntentChange.switchover(intent, Optional.of("n-0")), "r2"));
+        at.sim()
+                .changeIntent(
+                        intent -> IntentChange.revision(IntentChange.switchover(intent, Optional.of("n-0")), "r2"));
 
         at.awaitConvergence();
         assertThat(master(at)).isEqualTo("n-0");

@@ -32,7 +32,8 @@ final class ScenarioTest {
 
     @Test
     void frozen_master() {
-        GoldenTrace story = GoldenTrace.ofRunning(QUORUM, "The master stands still, and does not know it when it goes on");
+        GoldenTrace story =
+                GoldenTrace.ofRunning(QUORUM, "The master stands still, and does not know it when it goes on");
         Schedule at = story.schedule();
         ScriptedClient client = at.clientOf("n-0");
 

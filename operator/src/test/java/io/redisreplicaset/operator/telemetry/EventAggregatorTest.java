@@ -15,7 +15,8 @@ final class EventAggregatorTest {
 
     @Test
     void an_event_that_was_never_recorded_is_new() {
-        assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON)).isEmpty();
+        assertThat(aggregator.nextOccurrence(suspected("it is not ready"), NOON))
+                .isEmpty();
     }
 
     @Test
@@ -31,7 +32,8 @@ final class EventAggregatorTest {
     void a_different_message_is_a_different_event() {
         aggregator.remember(suspected("it is not ready"), new EventAggregator.RecordedEvent("cache.1", NOON, NOON, 1));
 
-        assertThat(aggregator.nextOccurrence(suspected("it does not answer"), NOON)).isEmpty();
+        assertThat(aggregator.nextOccurrence(suspected("it does not answer"), NOON))
+                .isEmpty();
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.topology;
-import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
-import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
-import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
-import io.redisreplicaset.operator.topology.model.KubernetesNodes;
-import io.redisreplicaset.operator.topology.model.ClusterView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
+import io.redisreplicaset.operator.topology.plan.EpochChangeRequest;
+import io.redisreplicaset.operator.topology.plan.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;

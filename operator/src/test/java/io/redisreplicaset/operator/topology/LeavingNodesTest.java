@@ -1,17 +1,18 @@
 package io.redisreplicaset.operator.topology;
-import io.redisreplicaset.operator.topology.model.Action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
+import io.redisreplicaset.operator.resource.ViewFixture;
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LeavingNodesTest {
     @Test
     void a_terminating_node_that_closed_its_link_gets_no_upstream() {
-        assertThat(followRecipients(ObservedNodeBuilder.replica(3).fenced(1).leaving())).isEmpty();
+        assertThat(followRecipients(ObservedNodeBuilder.replica(3).fenced(1).leaving()))
+                .isEmpty();
     }
 
     @Test
@@ -21,11 +22,19 @@ final class LeavingNodesTest {
 
     @Test
     void a_terminating_node_with_the_wrong_upstream_gets_a_new_one() {
-        assertThat(followRecipients(ObservedNodeBuilder.replica(3).following(1).leaving())).containsExactly("cache-3");
+        assertThat(followRecipients(ObservedNodeBuilder.replica(3).following(1).leaving()))
+                .containsExactly("cache-3");
     }
 
     private static List<String> followRecipients(ObservedNodeBuilder node) {
-        return ViewFixture.of(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2), node).step().actions().stream()
+        return ViewFixture.of(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1),
+                        ObservedNodeBuilder.replica(2),
+                        node)
+                .step()
+                .actions()
+                .stream()
                 .filter(Action.Follow.class::isInstance)
                 .map(action -> ((Action.Follow) action).node())
                 .toList();

@@ -96,7 +96,8 @@ final class Checker {
     /// writes, otherwise 0. Empty excludes the operation, such as a read that the current master did not serve.
     private OptionalLong era(Operation operation) {
         OptionalLong epoch = operation.contact().isWithMaster() ? masterships.during(operation) : OptionalLong.empty();
-        boolean isForAll = !mayLoseWrites && (epoch.isPresent() || !operation.verb().isRead());
+        boolean isForAll =
+                !mayLoseWrites && (epoch.isPresent() || !operation.verb().isRead());
         return isForAll ? OptionalLong.of(0) : epoch;
     }
 

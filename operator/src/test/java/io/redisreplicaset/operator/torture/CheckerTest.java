@@ -104,7 +104,8 @@ final class CheckerTest {
 
     @Test
     void an_element_that_nobody_added_is_resurrected() {
-        assertKinds(history.checkedAgainst(elements(ElementContainer.SET, Element.of(5)))).containsExactly(Kind.RESURRECTED);
+        assertKinds(history.checkedAgainst(elements(ElementContainer.SET, Element.of(5))))
+                .containsExactly(Kind.RESURRECTED);
     }
 
     @Test

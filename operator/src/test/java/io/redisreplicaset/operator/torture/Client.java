@@ -38,7 +38,13 @@ final class Client {
     private @Nullable NodeConnection connection;
     private ConnectionInfo contact;
 
-    Client(int number, Routing routing, SetAccess system, Masterships masterships, SplittableRandom random, int pauseMicros) {
+    Client(
+            int number,
+            Routing routing,
+            SetAccess system,
+            Masterships masterships,
+            SplittableRandom random,
+            int pauseMicros) {
         this.number = number;
         this.routing = routing;
         this.fixedNode = system.nodes().get(number % system.nodes().size());

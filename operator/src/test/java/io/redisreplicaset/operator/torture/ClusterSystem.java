@@ -183,7 +183,8 @@ final class ClusterSystem implements SystemUnderTest {
 
     @Override
     public String describeStatus() {
-        return readStatus().map(StatusView::describe).orElse("nobody knows it") + "; see kubectl describe rrs " + wanted.name();
+        return readStatus().map(StatusView::describe).orElse("nobody knows it") + "; see kubectl describe rrs "
+                + wanted.name();
     }
 
     // ------------------------------------------------------------------ fault injection

@@ -76,7 +76,8 @@ final class ContentReader {
         Map<Long, Long> there = new TreeMap<>();
         String cursor = "0";
         do {
-            List<RespReply> reply = sequence(execute(List.of(command, key, cursor, "COUNT", String.valueOf(BATCH_SIZE))));
+            List<RespReply> reply =
+                    sequence(execute(List.of(command, key, cursor, "COUNT", String.valueOf(BATCH_SIZE))));
             cursor = text(reply.getFirst());
             List<RespReply> words = sequence(reply.getLast());
             for (int at = 0; at < words.size(); at += width) {
@@ -100,7 +101,8 @@ final class ContentReader {
         List<RespReply> words;
         do {
             String last = String.valueOf(from + BATCH_SIZE - 1);
-            words = sequence(execute(List.of("ZRANGE", ElementContainer.SORTED_SET.key, String.valueOf(from), last, "WITHSCORES")));
+            words = sequence(execute(
+                    List.of("ZRANGE", ElementContainer.SORTED_SET.key, String.valueOf(from), last, "WITHSCORES")));
             for (int at = 0; at < words.size(); at += 2) {
                 if (!text(words.get(at)).equals(Counter.NAME)) {
                     elements.add(new Element(number(words.get(at)), number(words.get(at + 1))));

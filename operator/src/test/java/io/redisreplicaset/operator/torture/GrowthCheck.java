@@ -43,8 +43,8 @@ final class GrowthCheck {
             found.add(Violation.of(
                     max.verb().isRead() ? Kind.TAKEN_BACK : Kind.REORDERED,
                     operation,
-                    "its reply said " + operation.replyValue() + " of " + operation.object() + ", and " + max.replyValue()
-                            + " had been answered before it began"));
+                    "its reply said " + operation.replyValue() + " of " + operation.object() + ", and "
+                            + max.replyValue() + " had been answered before it began"));
         }
     }
 }

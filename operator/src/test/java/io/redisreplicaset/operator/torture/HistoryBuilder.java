@@ -86,8 +86,9 @@ final class HistoryBuilder {
     }
 
     private List<Violation> check(Content content, boolean mayForget) {
-        MasterSample last =
-                masterships.describe(now).contains("cache-1") ? new MasterSample("cache-1", 2, 2) : new MasterSample("cache-0", 1, 1);
+        MasterSample last = masterships.describe(now).contains("cache-1")
+                ? new MasterSample("cache-1", 2, 2)
+                : new MasterSample("cache-0", 1, 1);
         masterships.add(now + 1_000, last);
         return new Checker(operations, notices, masterships, mayForget).check(content);
     }

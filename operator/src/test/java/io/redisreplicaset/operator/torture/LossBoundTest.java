@@ -47,6 +47,7 @@ final class LossBoundTest {
 
     private static Operation answeredAt(long millis) {
         long at = TimeUnit.MILLISECONDS.toNanos(millis);
-        return new Operation(Verb.ADD, "set", 1, 0, Outcome.OK, at - 1, at, new ConnectionInfo(0, "cache-0", 1, true, true));
+        return new Operation(
+                Verb.ADD, "set", 1, 0, Outcome.OK, at - 1, at, new ConnectionInfo(0, "cache-0", 1, true, true));
     }
 }

@@ -28,11 +28,13 @@ final class MastershipsTest {
 
         assertThat(outdated.isOutdatedIn(masterships.latestEpoch())).isTrue();
         assertThat(epochOfReadOn(outdated)).isEmpty();
-        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 3, true, true))).hasValue(3);
+        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 3, true, true)))
+                .hasValue(3);
     }
 
     @Test
     void a_direct_connection_is_judged_in_every_epoch_of_its_data_node() {
-        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 1, false, true))).hasValue(3);
+        assertThat(epochOfReadOn(new ConnectionInfo(1, "cache-0", 1, false, true)))
+                .hasValue(3);
     }
 }

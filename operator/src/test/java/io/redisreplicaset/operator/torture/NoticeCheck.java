@@ -18,7 +18,8 @@ final class NoticeCheck {
 
     /// @param operations the operations on the container's elements
     /// @param there the container's final elements
-    static List<Violation> check(ElementContainer home, List<Notice> notices, List<Operation> operations, List<Element> there) {
+    static List<Violation> check(
+            ElementContainer home, List<Notice> notices, List<Operation> operations, List<Element> there) {
         Map<Long, Operation> additions = ElementCheck.byElement(operations, Verb.ADD);
         Map<Long, Operation> removals = ElementCheck.byElement(operations, Verb.REMOVE);
         Set<Long> present = there.stream().map(Element::number).collect(Collectors.toSet());
@@ -43,6 +44,7 @@ final class NoticeCheck {
     /// @param removal the removal, whose reply value is the number of elements removed
     private static boolean mayHaveRemoved(@Nullable Operation removal) {
         return removal != null
-                && (removal.outcome() == Outcome.UNKNOWN || (removal.outcome() == Outcome.OK && removal.replyValue() > 0));
+                && (removal.outcome() == Outcome.UNKNOWN
+                        || (removal.outcome() == Outcome.OK && removal.replyValue() > 0));
     }
 }

@@ -57,14 +57,19 @@ final class NoticeCheckTest {
 
     @Test
     void a_message_is_checked_only_against_its_own_container() {
-        history.received(ElementContainer.ANNOUNCED, Verb.ADD, 1).in(ElementContainer.SET).ok(Verb.ADD, 2, 0);
+        history.received(ElementContainer.ANNOUNCED, Verb.ADD, 1)
+                .in(ElementContainer.SET)
+                .ok(Verb.ADD, 2, 0);
 
-        assertThat(history.checkedAgainst(elements(ElementContainer.SET, Element.of(2)))).isEmpty();
+        assertThat(history.checkedAgainst(elements(ElementContainer.SET, Element.of(2))))
+                .isEmpty();
     }
 
     @Test
     void async_may_undo_what_it_has_announced() {
-        history.unknown(Verb.ADD, 1, 0).received(ElementContainer.KEYS, Verb.ADD, 1).failover();
+        history.unknown(Verb.ADD, 1, 0)
+                .received(ElementContainer.KEYS, Verb.ADD, 1)
+                .failover();
 
         assertThat(history.checkedAgainstAsync(elements())).isEmpty();
     }

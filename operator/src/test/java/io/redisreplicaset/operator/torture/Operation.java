@@ -8,7 +8,14 @@ package io.redisreplicaset.operator.torture;
 /// @param began the `System.nanoTime()` before the command was sent
 /// @param ended the time at which the client read the reply or gave up
 record Operation(
-        Verb verb, String object, long element, long replyValue, Outcome outcome, long began, long ended, ConnectionInfo contact) {
+        Verb verb,
+        String object,
+        long element,
+        long replyValue,
+        Outcome outcome,
+        long began,
+        long ended,
+        ConnectionInfo contact) {
     enum Verb {
         /// Adds a new element.
         ADD,

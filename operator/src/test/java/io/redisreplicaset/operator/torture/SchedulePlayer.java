@@ -44,7 +44,9 @@ final class SchedulePlayer {
 
     /// The injected faults, ordered by start time.
     List<InjectedFault> strikes() {
-        return strikes.stream().sorted(Comparator.comparingLong(InjectedFault::began)).toList();
+        return strikes.stream()
+                .sorted(Comparator.comparingLong(InjectedFault::began))
+                .toList();
     }
 
     /// The skipped events, each with its reason.

@@ -90,8 +90,9 @@ final class SentinelSystem implements SystemUnderTest {
 
     @Override
     public NodeConnection connectToMaster() throws IOException {
-        return connectTo(
-                sampleMaster().orElseThrow(() -> new IOException("no Sentinel answers")).master());
+        return connectTo(sampleMaster()
+                .orElseThrow(() -> new IOException("no Sentinel answers"))
+                .master());
     }
 
     @Override
@@ -120,7 +121,8 @@ final class SentinelSystem implements SystemUnderTest {
                 RespReply reply = sentinel.call(TIMEOUT, List.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "cache"));
                 if (reply instanceof RespReply.Sequence(List<RespReply> address)
                         && address.getLast() instanceof RespReply.Bulk(String masterPort)) {
-                    return Optional.of(new MasterSample(name(Integer.parseInt(masterPort) - port), 0, System.nanoTime()));
+                    return Optional.of(
+                            new MasterSample(name(Integer.parseInt(masterPort) - port), 0, System.nanoTime()));
                 }
             } catch (IOException silent) {
                 // Try the next Sentinel.

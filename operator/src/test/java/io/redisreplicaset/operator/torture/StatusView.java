@@ -84,7 +84,8 @@ record StatusView(JsonNode status) {
     /// The epoch for the `allow-data-loss` annotation; empty unless the set is waiting for that approval.
     OptionalLong dataLossEpoch() {
         return phase().equals("Blocked")
-                ? DATA_LOSS_HINT.matcher(status.toString())
+                ? DATA_LOSS_HINT
+                        .matcher(status.toString())
                         .results()
                         .mapToLong(found -> Long.parseLong(found.group(1)))
                         .max()

@@ -93,7 +93,8 @@ final class Subscribers implements AutoCloseable {
             return Optional.of(new Notice(ElementContainer.ANNOUNCED, Verb.ADD, Long.parseLong(payload), where));
         }
         long element = Long.parseLong(channel.substring(KEYSPACE_PREFIX.length()));
-        return Optional.of(new Notice(ElementContainer.KEYS, payload.equals("del") ? Verb.REMOVE : Verb.ADD, element, where));
+        return Optional.of(
+                new Notice(ElementContainer.KEYS, payload.equals("del") ? Verb.REMOVE : Verb.ADD, element, where));
     }
 
     /// Stops the subscribers, and returns what they received.

@@ -72,7 +72,8 @@ final class S3StoreIT {
             Files.writeString(secret.resolve(key.getKey()), key.getValue() + "\n");
         }
         Files.writeString(
-                secret.resolve("ca.crt"), Files.readString(server().workDirectory().resolve("certs/public.crt")));
+                secret.resolve("ca.crt"),
+                Files.readString(server().workDirectory().resolve("certs/public.crt")));
     }
 
     private AwsClients clients(

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.resp.Request;
@@ -97,10 +97,14 @@ public final class Client {
         return connection;
     }
 
-/// Marks a client of the Sentinel port, which has its own commands and Pub/Sub channels.
-public void markOnSidePort() { isOnSidePort = true; }
+    /// Marks a client of the Sentinel port, which has its own commands and Pub/Sub channels.
+    public void markOnSidePort() {
+        isOnSidePort = true;
+    }
 
-public boolean isOnSidePort() { return isOnSidePort; }
+    public boolean isOnSidePort() {
+        return isOnSidePort;
+    }
 
     /// Whether this is an application client on the data port, as opposed to a replication, internal or Sentinel
     /// connection. Application connections end when the node changes role.
@@ -118,10 +122,6 @@ public boolean isOnSidePort() { return isOnSidePort; }
             connection.close();
         }
     }
-
-
-
-
 
     public long createdMillis() {
         return createdMillis;
@@ -340,8 +340,7 @@ public boolean isOnSidePort() { return isOnSidePort; }
     }
 
     /// The key whose change triggered the current retry; null for a new request.
-    public @Nullable
-    KeyBytes changedKey() {
+    public @Nullable KeyBytes changedKey() {
         return changed;
     }
 

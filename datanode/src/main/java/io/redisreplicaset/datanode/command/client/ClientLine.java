@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.resp.Request;
 import org.jspecify.annotations.Nullable;
 

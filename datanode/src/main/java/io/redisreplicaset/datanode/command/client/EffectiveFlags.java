@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.client;
+
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-
 import org.jspecify.annotations.Nullable;
 
 /// A request's flags in the context of a transaction: in MULTI most requests are only queued, and EXEC inherits the

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
+
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.List;

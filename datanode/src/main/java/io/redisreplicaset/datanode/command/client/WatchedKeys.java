@@ -1,19 +1,20 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.keyspace.Database;
 
+import io.redisreplicaset.datanode.keyspace.Database;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The keys watched by one client or one MIGRATE, and whether any of them was modified.
 public final class WatchedKeys {
     /// The table that reports key changes to their watchers.
-public interface Registry {
-/// @return the new watch, or the existing one if this watcher already watches the key
-Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis);
+    public interface Registry {
+        /// @return the new watch, or the existing one if this watcher already watches the key
+        Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis);
 
-void unwatchAll(WatchedKeys watcher); }
+        void unwatchAll(WatchedKeys watcher);
+    }
 
-/// A watch on one key.
+    /// A watch on one key.
     public static final class Watch {
         public final WatchedKeys watcher;
         public final int database;

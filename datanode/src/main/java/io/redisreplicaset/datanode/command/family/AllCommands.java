@@ -2,8 +2,6 @@ package io.redisreplicaset.datanode.command.family;
 
 import io.redisreplicaset.datanode.acl.KnownCommand;
 import io.redisreplicaset.datanode.acl.KnownCommands;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.family.acl.AclCommands;
 import io.redisreplicaset.datanode.command.family.admin.AdminCommands;
@@ -24,6 +22,8 @@ import io.redisreplicaset.datanode.command.family.sortedsets.SortedSetCommands;
 import io.redisreplicaset.datanode.command.family.streams.StreamCommands;
 import io.redisreplicaset.datanode.command.family.strings.StringCommands;
 import io.redisreplicaset.datanode.command.family.transactions.TransactionCommands;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

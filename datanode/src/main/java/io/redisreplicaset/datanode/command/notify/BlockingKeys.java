@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.notify;
+
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-
 import io.redisreplicaset.datanode.keyspace.Database;
 import java.util.Arrays;
 import java.util.HashMap;

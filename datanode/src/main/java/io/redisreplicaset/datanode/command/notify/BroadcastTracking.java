@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.notify;
+
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

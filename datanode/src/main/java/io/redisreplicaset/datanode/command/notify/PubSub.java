@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command.notify;
-import io.redisreplicaset.datanode.command.client.Subscriptions;
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.client.KeyBytes;
 
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.client.Subscriptions;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.notify;
-import io.redisreplicaset.datanode.command.client.KeyBytes;
 
+import io.redisreplicaset.datanode.command.client.KeyBytes;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

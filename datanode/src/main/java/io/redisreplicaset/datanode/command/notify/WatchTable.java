@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.command.notify;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
+
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.client.WatchedKeys;
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.resp.Request;
-
-import io.redisreplicaset.datanode.command.notify.BlockingKeys.DatabaseKey;
 import io.redisreplicaset.datanode.command.client.WatchedKeys.Watch;
+import io.redisreplicaset.datanode.command.notify.BlockingKeys.DatabaseKey;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -44,7 +44,8 @@ public final class WatchTable implements WatchedKeys.Registry {
         Watch _ = watch(client.watched(), database, key, nowMillis);
     }
 
-    @Override public Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
+    @Override
+    public Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
         DatabaseKey databaseKey = new DatabaseKey(database.index(), new KeyBytes(key));
         for (Watch watch : watchers.getOrDefault(databaseKey, List.of())) {
             if (watch.watcher == watcher) {
@@ -65,7 +66,8 @@ public final class WatchTable implements WatchedKeys.Registry {
         unwatchAll(client.watched());
     }
 
-    @Override public void unwatchAll(WatchedKeys watcher) {
+    @Override
+    public void unwatchAll(WatchedKeys watcher) {
         for (Watch watch : watcher.keys()) {
             budget.free(watch.key);
             strictWatches -= watcher.isStrict() ? 1 : 0;
@@ -88,9 +90,9 @@ public final class WatchTable implements WatchedKeys.Registry {
     }
 
     /// Called after a command that changed anything. Marks all its keys as modified for any MIGRATE that watches
-/// them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by one.
+    /// them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by one.
     public void afterWrite(CommandSpec spec, Request request, Database database) {
-        if (strictWatches == 0  || spec.has(CommandFlag.RUNS_SCRIPT)) {
+        if (strictWatches == 0 || spec.has(CommandFlag.RUNS_SCRIPT)) {
             return;
         }
         spec.findKeys(request, keyIndex -> {
@@ -127,7 +129,8 @@ public final class WatchTable implements WatchedKeys.Registry {
             DatabaseKey databaseKey = watcher.getKey();
             if (databaseKey.database() == before.index()) {
                 boolean wasThere = before.find(databaseKey.key().bytes()) != null;
-                StoredKey next = after == null ? null : after.find(databaseKey.key().bytes());
+                StoredKey next =
+                        after == null ? null : after.find(databaseKey.key().bytes());
                 boolean isExpired = next != null && next.isExpired(nowMillis);
                 boolean isGone = next == null || isExpired;
                 watcher.getValue().forEach(watch -> replaced(watch, wasThere, isGone, isExpired));

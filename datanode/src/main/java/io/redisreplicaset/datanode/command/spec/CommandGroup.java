@@ -33,8 +33,6 @@ public enum CommandGroup {
         this.category = category;
     }
 
-
-
     /// The group's name in COMMAND DOCS.
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.spec;
-import io.redisreplicaset.datanode.command.stats.CommandStats;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Channels;
+import io.redisreplicaset.datanode.command.stats.CommandStats;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
@@ -33,9 +32,6 @@ public final class CommandSpec {
     private final CommandStats stats;
     private final Map<Integer, CommandSpec> declared = new HashMap<>();
 
-
-
-
     /// The command metadata that a typical request does not need, such as docs and the inputs of ACL checks.
     ///
     /// @param categories ACL categories in addition to those implied by the flags
@@ -50,13 +46,7 @@ public final class CommandSpec {
     /// The legacy first key, last key and step of COMMAND INFO; all 0 if no key has a fixed position.
     public record FixedKeys(int first, int last, int step) {}
 
-    public CommandSpec(
-            String name,
-            int arity,
-            int flags,
-            List<KeySpec> keys,
-            int elementAt,
-            Details details) {
+    public CommandSpec(String name, int arity, int flags, List<KeySpec> keys, int elementAt, Details details) {
         this.name = name;
         this.arity = arity;
         this.flags = flags;
@@ -77,15 +67,21 @@ public final class CommandSpec {
         this.stats = other.stats;
     }
 
-/// This command with [CommandFlag#MAY_REPLICATE] added.
-public CommandSpec replicating() { return withFlags(flags | CommandFlag.MAY_REPLICATE.bit()); }
+    /// This command with [CommandFlag#MAY_REPLICATE] added.
+    public CommandSpec replicating() {
+        return withFlags(flags | CommandFlag.MAY_REPLICATE.bit());
+    }
 
-/// This command with the flags that follow from a script's own. A `no-writes` script counts as read-only and
-/// does not wait with writes; any other counts as a write.
-public CommandSpec withScriptFlags(Set<ScriptFlag> scriptFlags) { return withFlags(flagsOf(scriptFlags)); }
+    /// This command with the flags that follow from a script's own. A `no-writes` script counts as read-only and
+    /// does not wait with writes; any other counts as a write.
+    public CommandSpec withScriptFlags(Set<ScriptFlag> scriptFlags) {
+        return withFlags(flagsOf(scriptFlags));
+    }
 
-/// Whether the command reads or writes data, or may add to the replication stream.
-public boolean isData() { return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE); }
+    /// Whether the command reads or writes data, or may add to the replication stream.
+    public boolean isData() {
+        return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE);
+    }
 
     private CommandSpec withFlags(int wanted) {
         return declared.computeIfAbsent(wanted, bits -> new CommandSpec(this, bits));
@@ -133,8 +129,6 @@ public boolean isData() { return has(CommandFlag.WRITE) || has(CommandFlag.READO
     public int flagBits() {
         return flags;
     }
-
-
 
     public List<CommandFlag> flags() {
         List<CommandFlag> all = new ArrayList<>();
@@ -232,8 +226,6 @@ public boolean isData() { return has(CommandFlag.WRITE) || has(CommandFlag.READO
     public boolean acceptsArity(int argumentCount) {
         return arity >= 0 ? argumentCount == arity : argumentCount >= -arity;
     }
-
-
 
     public Map<String, CommandSpec> subcommands() {
         return subcommands;

@@ -1,25 +1,41 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /// DEBUG LOADAOF: drops the data set and reloads it from the AOF while the calling client waits.
 final class AofReload implements BlockReason.DeferredReply {
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits; private final AppendOnlyFile file;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final AofBuffer aofBuffer;
+    private final MemoryLimits memoryLimits;
+    private final AppendOnlyFile file;
     private @Nullable AofReplay replay;
     private boolean isOver;
     private String failure = "";
 
-    AofReload(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file) {
-        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits; this.file = file;
+    AofReload(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            AofBuffer aofBuffer,
+            MemoryLimits memoryLimits,
+            AppendOnlyFile file) {
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.aofBuffer = aofBuffer;
+        this.memoryLimits = memoryLimits;
+        this.file = file;
     }
 
     void runSlice() {

@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.aof.CommandReader;
 import io.redisreplicaset.datanode.persistence.aof.TornTailDetector;
@@ -38,7 +37,11 @@ final class AofReplay {
     }
 
     private final AppendOnlyFile file;
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final AofBuffer aofBuffer;
+    private final MemoryLimits memoryLimits;
     private List<AofPart> parts;
     private int index;
     private long bytesBefore;
@@ -50,9 +53,20 @@ final class AofReplay {
     private boolean hasSkippedCommands;
 
     /// Starts the replay. Clients get -LOADING until the caller clears the loading state.
-    AofReplay(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file, List<AofPart> parts) {
+    AofReplay(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            AofBuffer aofBuffer,
+            MemoryLimits memoryLimits,
+            AppendOnlyFile file,
+            List<AofPart> parts) {
         this.file = file;
-        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits;
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.aofBuffer = aofBuffer;
+        this.memoryLimits = memoryLimits;
         this.parts = parts;
         dataset.state().beginLoading();
         aofBuffer.replaying(true);
@@ -85,7 +99,9 @@ final class AofReplay {
             return true;
         }
         AofPart part = parts.get(index);
-        PartReplay replay = present == null ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.pressure(), file.ports, part) : present;
+        PartReplay replay = present == null
+                ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.pressure(), file.ports, part)
+                : present;
         present = replay;
         CommandReader read;
         try {
@@ -141,7 +157,9 @@ final class AofReplay {
     }
 
     private void beginAgain() throws IOException {
-        env.log().notice("Reloading the AOF, because commands from its truncated tail may already have " + "been applied");
+        env.log()
+                .notice("Reloading the AOF, because commands from its truncated tail may already have "
+                        + "been applied");
         parts = listParts(file);
         index = 0;
         bytesBefore = 0;
@@ -160,8 +178,9 @@ final class AofReplay {
         AofDirectory directory = file.writer.directory();
         file.ports.worker().await(() -> directory.truncatePart(part, validBytes));
         env.log()
-                .warning("The append-only file " + part.name() + " ended in the middle of a write, and was truncated from "
-                        + part.bytes() + " to " + validBytes + " bytes");
+                .warning("The append-only file " + part.name()
+                        + " ended in the middle of a write, and was truncated from " + part.bytes() + " to "
+                        + validBytes + " bytes");
     }
 
     long nanosUntilNextRun(long nowNanos) {

@@ -1,16 +1,14 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
 import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.persistence.disk.AofBase;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
@@ -35,7 +33,9 @@ final class AofRewrites {
     /// rewrite leaves another incremental file.
     private static final long MAX_BACKOFF_SECONDS = 3600;
 
-    private final Environment env; private final Dataset dataset; private final AofBuffer aofBuffer;
+    private final Environment env;
+    private final Dataset dataset;
+    private final AofBuffer aofBuffer;
     private final AppendOnlyFile.Ports ports;
     private final SnapshotScheduler snapshotScheduler;
     private final AofWriter writer;
@@ -79,7 +79,9 @@ final class AofRewrites {
     }
 
     AofRewrites(Environment env, Dataset dataset, AofBuffer aofBuffer, AppendOnlyFile.Ports ports, AofWriter writer) {
-        this.env = env; this.dataset = dataset; this.aofBuffer = aofBuffer;
+        this.env = env;
+        this.dataset = dataset;
+        this.aofBuffer = aofBuffer;
         this.ports = ports;
         this.snapshotScheduler = ports.snapshotScheduler();
         this.writer = writer;
@@ -112,7 +114,8 @@ final class AofRewrites {
 
     /// Whether the in-memory data set may replace the AOF.
     boolean hasData() {
-        return !dataset.state().isLoading() && (writer.isNew() || !dataset.state().isOnlyOnDisk());
+        return !dataset.state().isLoading()
+                && (writer.isNew() || !dataset.state().isOnlyOnDisk());
     }
 
     void tick(long nowNanos) {
@@ -173,7 +176,11 @@ final class AofRewrites {
                         + ProcessHandle.current().pid());
         writer.split(() -> rewrite.isSplit = true, refused -> fail(rewrite, DiskErrorText.of(refused)));
         snapshotScheduler.beginFor(
-                rewrite, isSnapshot ? SnapshotScheduler.writer(env.settings(), env.clock(), dataset, writer.history()) : commands(), base);
+                rewrite,
+                isSnapshot
+                        ? SnapshotScheduler.writer(env.settings(), env.clock(), dataset, writer.history())
+                        : commands(),
+                base);
     }
 
     private KeyWriter commands() {

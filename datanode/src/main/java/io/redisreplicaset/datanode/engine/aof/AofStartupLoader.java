@@ -1,20 +1,19 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.engine.snapshot.LoadBackoff;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
@@ -41,7 +40,11 @@ import org.jspecify.annotations.Nullable;
 /// process; if only memory is short, the node stays up and retries.
 public final class AofStartupLoader implements EventLoopTask {
     private final AppendOnlyFile file;
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final AofBuffer aofBuffer;
+    private final MemoryLimits memoryLimits;
     private final RdbStartupLoader snapshot;
     private final ProcessExit exit;
     private final AofHistory history;
@@ -61,9 +64,21 @@ public final class AofStartupLoader implements EventLoopTask {
         void run() throws IOException;
     }
 
-    public AofStartupLoader(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file, RdbStartupLoader snapshot, ProcessExit exit) {
+    public AofStartupLoader(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            AofBuffer aofBuffer,
+            MemoryLimits memoryLimits,
+            AppendOnlyFile file,
+            RdbStartupLoader snapshot,
+            ProcessExit exit) {
         this.file = file;
-        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits;
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.aofBuffer = aofBuffer;
+        this.memoryLimits = memoryLimits;
         this.snapshot = snapshot;
         this.exit = exit;
         this.history = file.writer.history();
@@ -167,7 +182,8 @@ public final class AofStartupLoader implements EventLoopTask {
     private void loaded(Optional<AofCommitRecord> lastCommit) throws IOException {
         double seconds = (env.clock().nanos() - beganNanos) / 1e9;
         env.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
-        boolean claimsComplete = lastCommit.filter(AofCommitRecord::holdsAllAcks).isPresent();
+        boolean claimsComplete =
+                lastCommit.filter(AofCommitRecord::holdsAllAcks).isPresent();
         isVouchedFor = claimsComplete && !wasDamaged;
         metadata = RdbMetadata.NONE.at(
                 lastCommit.map(at ->
@@ -185,8 +201,8 @@ public final class AofStartupLoader implements EventLoopTask {
         // The last commit record guarantees that the AOF has every acknowledged write. If this process will acknowledge
         // before fsync, first write a record without that guarantee, or the old one would be trusted after a crash.
         if (claimsComplete && !file.writer.history().vouches() && !file.writer.flush()) {
-            throw new IOException("failed to record that writes may now be acknowledged before fsync: "
-                    + aofBuffer.writeError());
+            throw new IOException(
+                    "failed to record that writes may now be acknowledged before fsync: " + aofBuffer.writeError());
         }
         file.rewrites.removeReplaced(() -> {});
         serve();

@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
 import io.redisreplicaset.datanode.persistence.disk.DiskErrorText;
@@ -48,7 +47,9 @@ final class AofWriter {
         static final Point NONE = new Point(-1, null);
     }
 
-    private final Environment env; private final WritePath writePath; private final MemoryUse memoryUse;
+    private final Environment env;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
     private final AofBuffer aofBuffer;
     private final DiskJobs jobs;
     private final BooleanSupplier isSnapshotRunning;
@@ -76,12 +77,16 @@ final class AofWriter {
 
     /// @param isSnapshotRunning whether a snapshot job is writing an RDB or an AOF base
     AofWriter(
-            Environment env, WritePath writePath, MemoryUse memoryUse,
+            Environment env,
+            WritePath writePath,
+            MemoryUse memoryUse,
             DiskJobs jobs,
             AofDirectory directory,
             AofHistory history,
             BooleanSupplier isSnapshotRunning) {
-        this.env = env; this.writePath = writePath; this.memoryUse = memoryUse;
+        this.env = env;
+        this.writePath = writePath;
+        this.memoryUse = memoryUse;
         this.aofBuffer = writePath.aofBuffer();
         this.jobs = jobs;
         this.directory = directory;
@@ -291,8 +296,7 @@ final class AofWriter {
             refusal = DiskErrorText.of(why);
             jobs.retry();
         } else {
-            env.log()
-                    .warning("Can't append to the AOF, so it will be rewritten: " + DiskErrorText.of(why));
+            env.log().warning("Can't append to the AOF, so it will be rewritten: " + DiskErrorText.of(why));
             awaitBase(DiskErrorText.of(why));
         }
     }
@@ -340,7 +344,9 @@ final class AofWriter {
         if (!isAppending() || !jobs.areDone()) {
             return Long.MAX_VALUE;
         }
-        if (aofBuffer.position() == taken.position && writePath.stream().offset() == takenOffset && !isCommitRecordStale) {
+        if (aofBuffer.position() == taken.position
+                && writePath.stream().offset() == takenOffset
+                && !isCommitRecordStale) {
             return written.equals(synced) ? Long.MAX_VALUE : untilSyncNanos(nowNanos);
         }
         boolean isAwaited = untilSyncNanos(nowNanos) == 0 || aofBuffer.bytes() > bufferLimitBytes();

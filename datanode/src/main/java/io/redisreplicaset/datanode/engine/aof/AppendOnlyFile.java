@@ -1,26 +1,24 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.AofDirectory;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
@@ -49,19 +47,40 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     private static final String FIXED_AT_STARTUP = "a member of a set can only enable or disable the AOF at startup";
 
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
     final Ports ports;
     final AofWriter writer;
     final AofRewrites rewrites;
     private final DiskJobs jobs;
     private @Nullable AofReload reload;
 
-    public AppendOnlyFile(Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryLimits memoryLimits, Ports ports, AofHistory history) {
-        this.env = env; this.stats = stats; this.dataset = dataset; this.writePath = writePath; this.memoryLimits = memoryLimits;
+    public AppendOnlyFile(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryLimits memoryLimits,
+            Ports ports,
+            AofHistory history) {
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.writePath = writePath;
+        this.memoryLimits = memoryLimits;
         this.ports = ports;
         this.jobs = new DiskJobs(ports.worker, ports.mainThread, env.clock());
-        this.writer =
-                new AofWriter(env, writePath, memoryLimits.use(), jobs, configuredDirectory(), history, () -> !ports.snapshotScheduler.isIdle());
+        this.writer = new AofWriter(
+                env,
+                writePath,
+                memoryLimits.use(),
+                jobs,
+                configuredDirectory(),
+                history,
+                () -> !ports.snapshotScheduler.isIdle());
         this.rewrites = new AofRewrites(env, dataset, writePath.aofBuffer(), ports, writer);
         writePath.aofBuffer().file(this);
     }

@@ -1,19 +1,18 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.aof.AofReplay.Failure;
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
@@ -34,7 +33,9 @@ final class PartReplay {
     private static final long SLICE_NANOS = 5_000_000;
     private static final int FAILURES_LOGGED = 10;
 
-    private final Environment env; private final Dataset dataset; private final MemoryPressure pressure;
+    private final Environment env;
+    private final Dataset dataset;
+    private final MemoryPressure pressure;
     private final Engine engine;
     private final AofPart part;
     private final SnapshotBlocks blocks;
@@ -52,8 +53,17 @@ final class PartReplay {
     private byte[] lastBlock = {};
     private long bytesGiven;
 
-    PartReplay(Environment env, Dataset dataset, MemoryUse memoryUse, MemoryPressure pressure, AppendOnlyFile.Ports ports, AofPart part) throws IOException {
-        this.env = env; this.dataset = dataset; this.pressure = pressure;
+    PartReplay(
+            Environment env,
+            Dataset dataset,
+            MemoryUse memoryUse,
+            MemoryPressure pressure,
+            AppendOnlyFile.Ports ports,
+            AofPart part)
+            throws IOException {
+        this.env = env;
+        this.dataset = dataset;
+        this.pressure = pressure;
         this.engine = ports.engine().get();
         this.part = part;
         this.blocks = ports.disk()
@@ -73,10 +83,7 @@ final class PartReplay {
 
     private CommandReader readerFrom(long offset) {
         return new CommandReader(
-                offset,
-                part.writtenBytes(),
-                Runtime.getRuntime().maxMemory() / 3 * 2,
-                pressure::allocateForStream);
+                offset, part.writtenBytes(), Runtime.getRuntime().maxMemory() / 3 * 2, pressure::allocateForStream);
     }
 
     long offset() {

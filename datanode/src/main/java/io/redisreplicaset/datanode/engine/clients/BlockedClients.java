@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.notify.BlockingKeys;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.notify.BlockingKeys;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.dispatch.Dispatcher;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,10 @@ import java.util.function.Consumer;
 public final class BlockedClients {
     private static final String FORCED = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
 
-    private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final ClientState clientState;
+    private final NodeStats stats;
+    private final Keyspace keyspace;
+    private final WritePath writePath;
+    private final ClientState clientState;
     private final Dispatcher dispatcher;
     private final BlockingKeys waits;
     private final ParkedClients parked;
@@ -35,10 +38,21 @@ public final class BlockedClients {
 
     private boolean isServing;
 
-    public BlockedClients(NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ClientState clientState, Dispatcher dispatcher, ParkedClients parked, UnblockedClients unblocked) {
+    public BlockedClients(
+            NodeStats stats,
+            Keyspace keyspace,
+            WritePath writePath,
+            MemoryLimits memoryLimits,
+            ClientState clientState,
+            Dispatcher dispatcher,
+            ParkedClients parked,
+            UnblockedClients unblocked) {
         this.parked = parked;
         this.unblocked = unblocked;
-        this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.clientState = clientState;
+        this.stats = stats;
+        this.keyspace = keyspace;
+        this.writePath = writePath;
+        this.clientState = clientState;
         this.dispatcher = dispatcher;
         this.waits = clientState.watches().waits();
         this.reply = memoryLimits.newReplies(1024);
@@ -78,7 +92,9 @@ public final class BlockedClients {
         }
         isServing = true;
         try {
-            for (BlockingKeys.DatabaseKey databaseKey = waits.nextChanged(); databaseKey != null; databaseKey = waits.nextChanged()) {
+            for (BlockingKeys.DatabaseKey databaseKey = waits.nextChanged();
+                    databaseKey != null;
+                    databaseKey = waits.nextChanged()) {
                 serve(databaseKey);
             }
         } finally {
@@ -135,7 +151,9 @@ public final class BlockedClients {
         client.stopped();
         client.interacted(dispatcher.nowMillis());
         stats.netOutputBytes += reply.length();
-        writePath.replyGate().pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
+        writePath
+                .replyGate()
+                .pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
         reply.clear(); // do not keep a large reply on the heap
         if (client.isClosing()) {
             writePath.replyGate().closeAfterReplies(client);

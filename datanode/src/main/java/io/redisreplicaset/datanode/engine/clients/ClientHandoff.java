@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
+import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.notify.Invalidations;
-import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Tracking;
+import io.redisreplicaset.datanode.command.notify.Invalidations;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.nio.ByteBuffer;
@@ -34,11 +34,17 @@ public final class ClientHandoff {
 
     private static final int MAX_REWRITTEN_BYTES = 1024 * 1024;
 
-    private final Clock clock; private final NodeLog log; private final WritePath writePath; private final ClientState clientState;
+    private final Clock clock;
+    private final NodeLog log;
+    private final WritePath writePath;
+    private final ClientState clientState;
     private final ServerContext node;
 
     public ClientHandoff(Clock clock, NodeLog log, WritePath writePath, ClientState clientState, ServerContext node) {
-        this.clock = clock; this.log = log; this.writePath = writePath; this.clientState = clientState;
+        this.clock = clock;
+        this.log = log;
+        this.writePath = writePath;
+        this.clientState = clientState;
         this.node = node;
     }
 
@@ -58,7 +64,8 @@ public final class ClientHandoff {
                 .toList();
         int handedOff = 0;
         for (Client client : leaving) {
-            Optional<byte[]> state = SerializedSession.of(client, writePath.stream(), writePath.mastership(), held.get(client));
+            Optional<byte[]> state =
+                    SerializedSession.of(client, writePath.stream(), writePath.mastership(), held.get(client));
             Optional<ByteBuffer> waiting = bytesOfWaitingRequest(client);
             if (state.isPresent() && waiting.isPresent() && client.connection().handOff(state.get(), waiting.get())) {
                 handedOff++;
@@ -110,11 +117,7 @@ public final class ClientHandoff {
         RespWriter out = new RespWriter((int) size);
         // Rewriting the timeout takes two more copies, so a huge command keeps its original timeout.
         boolean shortens = deadlineNanos != Long.MAX_VALUE && size <= MAX_REWRITTEN_BYTES;
-        out.request(
-                shortens
-                        ? RemainingTimeout.apply(
-                                request, deadlineNanos - clock.nanos())
-                        : request);
+        out.request(shortens ? RemainingTimeout.apply(request, deadlineNanos - clock.nanos()) : request);
         return Optional.of(ByteBuffer.wrap(out.buffer(), 0, out.length()));
     }
 

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.ClientState;
 import io.redisreplicaset.datanode.membership.IdentifierRules;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.charset.StandardCharsets;
@@ -35,14 +35,20 @@ public final class ConnectionLimit {
     /// This many unauthenticated connections are always allowed, and further ones must leave this many slots free.
     private static final int LOGIN_SLOTS = 32;
 
-    private final Settings settings; private final Clock clock; private final NodeStats stats; private final ClientState clientState;
+    private final Settings settings;
+    private final Clock clock;
+    private final NodeStats stats;
+    private final ClientState clientState;
     private final boolean isMember;
 
     /// Connections over `maxclients` that have not authenticated as internal, oldest first.
     private final Set<Client> overLimitClients = new LinkedHashSet<>();
 
     public ConnectionLimit(Settings settings, Clock clock, NodeStats stats, ClientState clientState, boolean isMember) {
-        this.settings = settings; this.clock = clock; this.stats = stats; this.clientState = clientState;
+        this.settings = settings;
+        this.clock = clock;
+        this.stats = stats;
+        this.clientState = clientState;
         this.isMember = isMember;
     }
 

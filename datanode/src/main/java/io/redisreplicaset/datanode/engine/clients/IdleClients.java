@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import java.util.List;
 
 /// Disconnects clients that have neither sent nor read anything for `timeout` seconds. Subscribers, monitors and

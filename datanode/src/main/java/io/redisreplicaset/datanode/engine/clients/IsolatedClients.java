@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import io.redisreplicaset.datanode.engine.port.ServerState;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.engine.port.ServerState;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.List;
 
@@ -17,13 +17,16 @@ public final class IsolatedClients {
     /// The check interval. It also limits the reconnect rate of a subscriber that keeps returning to this data node.
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
-    private final ReplyGate replyGate; private final ClientRegistry clients;
+    private final ReplyGate replyGate;
+    private final ClientRegistry clients;
     private final ServerState serverState;
     private final BlockedClients blocked;
     private long nextNanos = Long.MIN_VALUE;
 
-    public IsolatedClients(ReplyGate replyGate, ClientRegistry clients, ServerState serverState, BlockedClients blocked) {
-        this.replyGate = replyGate; this.clients = clients;
+    public IsolatedClients(
+            ReplyGate replyGate, ClientRegistry clients, ServerState serverState, BlockedClients blocked) {
+        this.replyGate = replyGate;
+        this.clients = clients;
         this.serverState = serverState;
         this.blocked = blocked;
     }

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.dispatch.Admission;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
-import io.redisreplicaset.datanode.engine.port.ProcessControl;
-import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.dispatch.Admission;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Collection;
@@ -34,7 +34,10 @@ public final class ParkedClients {
         void answerMeanwhile(Client client, Consumer<RespWriter> answer);
     }
 
-    private final Clock clock; private final NodeStats stats; private final ReplyGate replyGate; private final MemoryLimits memoryLimits;
+    private final Clock clock;
+    private final NodeStats stats;
+    private final ReplyGate replyGate;
+    private final MemoryLimits memoryLimits;
     private final ProcessControl process;
     private final PauseGate pause;
     private final Admission admission;
@@ -49,14 +52,20 @@ public final class ParkedClients {
     private final Set<Client> others = new LinkedHashSet<>();
 
     public ParkedClients(
-            Clock clock, NodeStats stats, ReplyGate replyGate, MemoryLimits memoryLimits,
+            Clock clock,
+            NodeStats stats,
+            ReplyGate replyGate,
+            MemoryLimits memoryLimits,
             EnginePorts ports,
             PauseGate pause,
             Admission admission,
             Service service,
             UnblockedClients unblocked) {
         this.unblocked = unblocked;
-        this.clock = clock; this.stats = stats; this.replyGate = replyGate; this.memoryLimits = memoryLimits;
+        this.clock = clock;
+        this.stats = stats;
+        this.replyGate = replyGate;
+        this.memoryLimits = memoryLimits;
         this.process = ports.process();
         this.pause = pause;
         this.admission = admission;
@@ -141,7 +150,8 @@ public final class ParkedClients {
             }
             case BlockReason.ForShutdown() -> answerShutdown(client);
             case BlockReason.ForAcks _, BlockReason.ForKeys _ ->
-                throw new IllegalStateException("client " + client.id() + " is in the wrong wait queue for its block reason");
+                throw new IllegalStateException(
+                        "client " + client.id() + " is in the wrong wait queue for its block reason");
         }
     }
 

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.propagation.Mastership;
-import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
-import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.command.Command;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
+import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
+import io.redisreplicaset.datanode.engine.propagation.Mastership;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
@@ -48,7 +48,8 @@ final class SerializedSession {
 
     /// @param held null if no output is held for the client
     /// @return the serialized session; empty if it is too large
-    static Optional<byte[]> of(Client client, ReplicationStream stream, Mastership mastership, @Nullable HeldAnnouncements held) {
+    static Optional<byte[]> of(
+            Client client, ReplicationStream stream, Mastership mastership, @Nullable HeldAnnouncements held) {
         RespWriter out = new RespWriter(256, Connection.MAX_STATE_BYTES);
         try {
             writeSettings(out, client, stream.offset());
@@ -126,7 +127,8 @@ final class SerializedSession {
             // its WAIT would count acks of unrelated writes.
             throw new ErrorReply("ERR the client's last write did not reach the new master");
         }
-        if (!restored.held.isEmpty() && !mastership.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
+        if (!restored.held.isEmpty()
+                && !mastership.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
             throw new ErrorReply("ERR pending messages depend on writes that did not reach the new master");
         }
         restored.catchUp();
@@ -145,7 +147,8 @@ final class SerializedSession {
     }
 
     private CommandSpec commandOf(Request request) {
-        Command command = new CommandLookup(node).find(client, request); CommandSpec spec = command.spec();
+        Command command = new CommandLookup(node).find(client, request);
+        CommandSpec spec = command.spec();
         if (!spec.acceptsArity(request.count())) {
             throw ErrorReply.wrongArity(spec.name());
         }
@@ -174,7 +177,8 @@ final class SerializedSession {
             case "held" -> held.add(line.bytes(1));
             case "multi" -> beginTransaction(line.is(1, "broken"));
             // Reject unknown fields instead of skipping them: the client may depend on that session state.
-            default -> throw new ErrorReply("ERR session state has the unknown field '" + CommandLookup.nameIn(line) + "'");
+            default ->
+                throw new ErrorReply("ERR session state has the unknown field '" + CommandLookup.nameIn(line) + "'");
         }
     }
 
@@ -212,7 +216,8 @@ final class SerializedSession {
     private KeyBytes channel(Request line, boolean isPattern) {
         byte[] name = line.bytes(1);
         if (!client.user().rules().allowsChannel(name, isPattern)) {
-            throw new ErrorReply("NOPERM the client's user has no permission for a subscribed channel on the new master");
+            throw new ErrorReply(
+                    "NOPERM the client's user has no permission for a subscribed channel on the new master");
         }
         return new KeyBytes(name);
     }

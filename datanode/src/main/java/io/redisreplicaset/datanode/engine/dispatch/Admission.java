@@ -1,23 +1,23 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.limits.FreeHeap;
-import io.redisreplicaset.datanode.engine.propagation.BackPressure;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.port.ServerState;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.port.DataGate;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.LoadProgress;
 
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.limits.FreeHeap;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.ServerState;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.propagation.BackPressure;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
@@ -46,7 +46,13 @@ public final class Admission {
     private boolean hadMemory = true;
 
     /// @param evictIfNeeded evicts keys if needed, and returns whether the data set may grow
-    public Admission(ServerState serverState, LoadProgress loadProgress, WritePath writePath, MemoryLimits memoryLimits, AccessControl access, BooleanSupplier evictIfNeeded) {
+    public Admission(
+            ServerState serverState,
+            LoadProgress loadProgress,
+            WritePath writePath,
+            MemoryLimits memoryLimits,
+            AccessControl access,
+            BooleanSupplier evictIfNeeded) {
         this.writePath = writePath;
         this.now = serverState;
         this.access = access;
@@ -142,7 +148,8 @@ public final class Admission {
     private void requireElementsWithinLimit(CommandSpec spec, Request request) {
         long max = memoryUse.bufferLimits().elementsBytes();
         if (request.argumentBytes() > max && (subscribes(spec) || COLLECTIONS.contains(spec.group()))) {
-            throw new ErrorReply("OOM '" + spec.name() + "' is limited to " + max + " bytes of arguments on a node of this size, got " + request.argumentBytes());
+            throw new ErrorReply("OOM '" + spec.name() + "' is limited to " + max
+                    + " bytes of arguments on a node of this size, got " + request.argumentBytes());
         }
     }
 

@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.ServerContext;
-import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,7 @@ public final class CommandFailures {
     }
 
     /// Returns and clears the recorded failure of a replicated command; null if none failed.
-    public @Nullable
-    UnappliedCommand takeUnapplied() {
+    public @Nullable UnappliedCommand takeUnapplied() {
         UnappliedCommand first = unapplied;
         unapplied = null;
         return first;
@@ -108,8 +107,8 @@ public final class CommandFailures {
         in.propagateNothing();
         if (node.replication().producesStream()) {
             node.control()
-                    .log("== CRITICAL == '" + in.spec().name() + "' failed after it had changed data: '"
-                            + error + "'. Forcing a full sync of all replicas");
+                    .log("== CRITICAL == '" + in.spec().name() + "' failed after it had changed data: '" + error
+                            + "'. Forcing a full sync of all replicas");
             node.replication().forceFullSync();
         }
     }

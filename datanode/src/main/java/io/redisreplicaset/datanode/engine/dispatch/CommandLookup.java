@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

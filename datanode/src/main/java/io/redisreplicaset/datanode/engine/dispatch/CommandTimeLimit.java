@@ -1,14 +1,15 @@
 package io.redisreplicaset.datanode.engine.dispatch;
+
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.Invocation;
-import java.util.Map;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import java.util.concurrent.TimeUnit;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// Kills a command on a replica set member just before the busy timeout would cause a failover.
 ///
@@ -16,44 +17,80 @@ import java.util.HashMap;
 /// master would therefore leave the set without a majority. Commands whose cost can far exceed the size of their data
 /// call [Invocation#spend] while they have changed nothing, and are killed there.
 public final class CommandTimeLimit {
-/// The clock is read once per this many steps of work.
-private static final int STEPS_PER_CHECK = 4096;
+    /// The clock is read once per this many steps of work.
+    private static final int STEPS_PER_CHECK = 4096;
 
-/// How long a command may run after an earlier call of it was killed.
-private static final long RETRY_MILLIS = 100;
+    /// How long a command may run after an earlier call of it was killed.
+    private static final long RETRY_MILLIS = 100;
 
-private record Culprit(String command, boolean isFromScript) {}
+    private record Culprit(String command, boolean isFromScript) {}
 
-private final Clock clock; private final NodeLog log; private final BusyClock busy; private final boolean isMember; private final long limitMillis;
+    private final Clock clock;
+    private final NodeLog log;
+    private final BusyClock busy;
+    private final boolean isMember;
+    private final long limitMillis;
 
-/// The end of the shorter limit for each killed command. Bounded by the size of the command table.
-private final Map<Culprit, Long> restrictedUntilNanos = new HashMap<>();
+    /// The end of the shorter limit for each killed command. Bounded by the size of the command table.
+    private final Map<Culprit, Long> restrictedUntilNanos = new HashMap<>();
 
-private long steps;
+    private long steps;
 
-public CommandTimeLimit(Environment env, BusyClock busy, boolean isMember) { this.clock = env.clock(); this.log = env.log(); this.busy = busy; this.isMember = isMember; this.limitMillis = BusyLimits.of(env.settings()).commandMillis(); }
+    public CommandTimeLimit(Environment env, BusyClock busy, boolean isMember) {
+        this.clock = env.clock();
+        this.log = env.log();
+        this.busy = busy;
+        this.isMember = isMember;
+        this.limitMillis = BusyLimits.of(env.settings()).commandMillis();
+    }
 
-/// @throws ErrorReply the command must end
-void spend(Invocation in, long moreSteps) { steps += moreSteps; if (steps >= STEPS_PER_CHECK) { steps = 0; if (appliesTo(in)) { check(in, clock.nanos()); } } }
+    /// @throws ErrorReply the command must end
+    void spend(Invocation in, long moreSteps) {
+        steps += moreSteps;
+        if (steps >= STEPS_PER_CHECK) {
+            steps = 0;
+            if (appliesTo(in)) {
+                check(in, clock.nanos());
+            }
+        }
+    }
 
-/// Fails the remaining reads of a transaction that has used up the time limit. Its writes still run.
-///
-/// @throws ErrorReply the read must not run
-void beforeQueuedRead(Invocation in) { if (appliesTo(in) && busy.absentMillis(in.nowNanos()) >= limitMillis) { throw killed("its transaction reached replicaset-busy-timeout"); } }
+    /// Fails the remaining reads of a transaction that has used up the time limit. Its writes still run.
+    ///
+    /// @throws ErrorReply the read must not run
+    void beforeQueuedRead(Invocation in) {
+        if (appliesTo(in) && busy.absentMillis(in.nowNanos()) >= limitMillis) {
+            throw killed("its transaction reached replicaset-busy-timeout");
+        }
+    }
 
-/// Commands from the replication stream or the AOF must run to completion.
-private boolean appliesTo(Invocation in) { return isMember && !in.client().isUpstream(); }
+    /// Commands from the replication stream or the AOF must run to completion.
+    private boolean appliesTo(Invocation in) {
+        return isMember && !in.client().isUpstream();
+    }
 
-private void check(Invocation in, long nowNanos) {
-long ranNanos = nowNanos - in.nowNanos();
-if (ranNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) { return; }
-Culprit culprit = new Culprit(in.spec().name(), in.isFromScript());
-long restrictedNanos = restrictedUntilNanos.getOrDefault(culprit, nowNanos) - nowNanos;
-if (restrictedNanos > 0) { throw killed("an earlier '" + culprit.command() + "' reached replicaset-busy-timeout, which limits it to " + RETRY_MILLIS + " ms for another " + (TimeUnit.NANOSECONDS.toSeconds(restrictedNanos) + 1) + " seconds"); }
-if (busy.absentMillis(nowNanos) >= limitMillis) {
-restrictedUntilNanos.put(culprit, nowNanos + ScriptQuarantine.FACTOR * ranNanos);
-log.warning("Killed '" + culprit.command() + "' of client id=" + in.client().id() + " after " + TimeUnit.NANOSECONDS.toMillis(ranNanos) + " ms, because it reached replicaset-busy-timeout");
-throw killed("it reached replicaset-busy-timeout"); } }
+    private void check(Invocation in, long nowNanos) {
+        long ranNanos = nowNanos - in.nowNanos();
+        if (ranNanos < TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
+            return;
+        }
+        Culprit culprit = new Culprit(in.spec().name(), in.isFromScript());
+        long restrictedNanos = restrictedUntilNanos.getOrDefault(culprit, nowNanos) - nowNanos;
+        if (restrictedNanos > 0) {
+            throw killed("an earlier '" + culprit.command() + "' reached replicaset-busy-timeout, which limits it to "
+                    + RETRY_MILLIS + " ms for another " + (TimeUnit.NANOSECONDS.toSeconds(restrictedNanos) + 1)
+                    + " seconds");
+        }
+        if (busy.absentMillis(nowNanos) >= limitMillis) {
+            restrictedUntilNanos.put(culprit, nowNanos + ScriptQuarantine.FACTOR * ranNanos);
+            log.warning("Killed '" + culprit.command() + "' of client id="
+                    + in.client().id() + " after " + TimeUnit.NANOSECONDS.toMillis(ranNanos)
+                    + " ms, because it reached replicaset-busy-timeout");
+            throw killed("it reached replicaset-busy-timeout");
+        }
+    }
 
-private static ErrorReply killed(String reason) { return new ErrorReply("ERR Command killed because " + reason + ". It changed nothing."); }
+    private static ErrorReply killed(String reason) {
+        return new ErrorReply("ERR Command killed because " + reason + ". It changed nothing.");
+    }
 }

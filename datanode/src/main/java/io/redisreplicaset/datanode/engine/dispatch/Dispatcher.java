@@ -1,26 +1,27 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.expiry.Expiry;
-import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.command.Command;
+
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.ServerContext;
-import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.expiry.Expiry;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
@@ -44,18 +45,18 @@ public final class Dispatcher {
     private final Propagation propagation;
     private final OutputBufferBudget outputBudget;
     private final PauseGate pause;
-    private final Monitors monitors; private final CommandTimeLimit timeLimit;
+    private final Monitors monitors;
+    private final CommandTimeLimit timeLimit;
     private final Clock clock;
     private final Client serverClient;
     private final MemoryLimits memoryLimits;
-    private final ScriptYield scriptYield; private final RequestProgress progress;
+    private final ScriptYield scriptYield;
+    private final RequestProgress progress;
 
     /// The reusable invocation for commands that a script calls.
     private final Invocation scripted;
 
     private Burst burst;
-
-    
 
     /// Caches `latency-tracking`, which every command checks.
     private boolean tracksLatencies;
@@ -84,12 +85,17 @@ public final class Dispatcher {
     }
 
     public Dispatcher(
-            Clock clock, Propagation propagation, MemoryLimits memoryLimits,
+            Clock clock,
+            Propagation propagation,
+            MemoryLimits memoryLimits,
             ServerContext node,
             Expiry expiry,
             Admission admission,
             PauseGate pause,
-            Monitors monitors, CommandTimeLimit timeLimit, Client serverClient) { this.timeLimit = timeLimit;
+            Monitors monitors,
+            CommandTimeLimit timeLimit,
+            Client serverClient) {
+        this.timeLimit = timeLimit;
         this.node = node;
         this.lookup = new CommandLookup(node);
         this.failures = new CommandFailures(node);
@@ -102,13 +108,16 @@ public final class Dispatcher {
         this.clock = clock;
         this.serverClient = serverClient;
         this.memoryLimits = memoryLimits;
-        this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst); this.progress = scriptYield.progress(); this.burst = new Burst();
+        this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst);
+        this.progress = scriptYield.progress();
+        this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();
     }
 
     private Invocation newInvocation() {
-        CommandSpec placeholder = define(CommandGroup.SERVER, "none", 1, "", "").container().spec();
+        CommandSpec placeholder =
+                define(CommandGroup.SERVER, "none", 1, "", "").container().spec();
         return new Invocation(node, expiry, timeLimit::spend, serverClient, placeholder, new RespWriter(16));
     }
 
@@ -159,14 +168,16 @@ public final class Dispatcher {
         int replyMark = replyTarget.length();
         CommandSpec spec = null;
         try {
-            Command command = lookup.find(client, request); spec = command.spec();
+            Command command = lookup.find(client, request);
+            spec = command.spec();
             if (!spec.acceptsArity(request.count())) {
                 throw ErrorReply.wrongArity(spec.name());
             }
             if (request.hasOffHeap()) {
                 request = admission.readableBy(spec, client, request);
             }
-            EffectiveFlags flags = command.flagsFor(node, request, client.transaction()); spec = flags.spec();
+            EffectiveFlags flags = command.flagsFor(node, request, client.transaction());
+            spec = flags.spec();
             admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
             if (!scriptYield.isActive()) {
                 node.invalidations().beforeCommand(client);
@@ -272,8 +283,6 @@ public final class Dispatcher {
                         || (flags.has(CommandFlag.RUNS_SCRIPT) && flags.has(CommandFlag.MAY_REPLICATE)));
     }
 
-
-
     private static boolean runsScript(Client client, EffectiveFlags flags) {
         return flags.has(CommandFlag.RUNS_SCRIPT) && !flags.isQueued() && !client.isUpstream();
     }
@@ -287,8 +296,6 @@ public final class Dispatcher {
         reply.simple("QUEUED");
     }
 
-
-
     public void betweenIterations(boolean value) {
         scriptYield.betweenIterations(value);
         burst.invocation.releaseRequest();
@@ -296,19 +303,20 @@ public final class Dispatcher {
         scripted.releaseRequest();
     }
 
+    public ScriptYield scriptYield() {
+        return scriptYield;
+    }
 
-
-
-
-
-
-
-
-
-
-public ScriptYield scriptYield() { return scriptYield; }
-
-private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; burst = new Burst(); readClocks(); try { requests.run(); } finally { burst = interrupted; } }
+    private void inSeparateBurst(Runnable requests) {
+        Burst interrupted = burst;
+        burst = new Burst();
+        readClocks();
+        try {
+            requests.run();
+        } finally {
+            burst = interrupted;
+        }
+    }
 
     CommandLookup lookup() {
         return lookup;
@@ -330,7 +338,8 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
         return ended;
     }
 
-    private void call(Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
+    private void call(
+            Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
         client.lastCommand(spec);
         // Each queued command gets here separately, so EXEC's combined flags are not needed.
         burst.touchedData |= spec.isData();
@@ -353,7 +362,10 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
             if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
                 throw ErrorReply.memoryRefused();
             }
-            if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) { timeLimit.beforeQueuedRead(in); } run(handler, in, reply);
+            if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) {
+                timeLimit.beforeQueuedRead(in);
+            }
+            run(handler, in, reply);
         } catch (ErrorReply failed) {
             // Side effects from before the failure, such as deleting an expired key, remain.
             failures.fail(in, replyMark, failed.text());
@@ -395,7 +407,9 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
 
     private void finish(Client client, CommandSpec spec, Request request, Invocation in) {
         node.keyspace().endCommand();
-        if (in.changes().areAny()) { node.watches().afterWrite(spec, request, in.database()); }
+        if (in.changes().areAny()) {
+            node.watches().afterWrite(spec, request, in.database());
+        }
         if (spec.has(CommandFlag.READONLY) && !spec.has(CommandFlag.RUNS_SCRIPT)) {
             node.invalidations().recordRead(client, spec, request);
         }
@@ -454,7 +468,8 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
                 exec.reply().replaceWithError(mark, denied.text());
                 continue;
             }
-            Command command = lookup.find(client, queued.request()); call(client, command, queued.spec(), queued.request(), exec.reply(), burst.nested);
+            Command command = lookup.find(client, queued.request());
+            call(client, command, queued.spec(), queued.request(), exec.reply(), burst.nested);
             if (exec.reply().length() == mark && !burst.muted.isDiscarded(exec.reply())) {
                 // CLIENT REPLY and REPLCONF may send no reply, which would misalign the EXEC array.
                 exec.reply().nil();

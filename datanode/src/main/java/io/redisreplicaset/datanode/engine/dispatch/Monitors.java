@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.function.Consumer;

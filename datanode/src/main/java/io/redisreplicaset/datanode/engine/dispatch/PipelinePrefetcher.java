@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.command.Command;
 
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.Prefetch;
 import io.redisreplicaset.datanode.resp.Request;
@@ -55,7 +55,8 @@ public final class PipelinePrefetcher {
     }
 
     private void noteKeys(Request request) {
-        Command command = commands.find(request); CommandSpec spec = command == null ? null : command.spec();
+        Command command = commands.find(request);
+        CommandSpec spec = command == null ? null : command.spec();
         if (spec == null || !spec.acceptsArity(request.count())) {
             return;
         }

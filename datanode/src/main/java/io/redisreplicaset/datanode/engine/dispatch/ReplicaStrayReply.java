@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.nio.charset.StandardCharsets;
 
@@ -19,13 +19,11 @@ public final class ReplicaStrayReply {
         int shown = Math.min(reply.length(), MAX_SHOWN_BYTES);
         String text = new String(reply.buffer(), 0, shown, StandardCharsets.UTF_8).strip();
         if (text.startsWith("-")) {
-            log
-                    .warning("== CRITICAL == This master is sending an error to its replica: '" + text.substring(1)
-                            + "' after processing the command '" + name + "'");
+            log.warning("== CRITICAL == This master is sending an error to its replica: '" + text.substring(1)
+                    + "' after processing the command '" + name + "'");
         }
-        log
-                .warning("Replica generated a reply to command '" + name + "', disconnecting it: "
-                        + text.replace("\r\n", " "));
+        log.warning(
+                "Replica generated a reply to command '" + name + "', disconnecting it: " + text.replace("\r\n", " "));
         replica.connection().close();
     }
 }

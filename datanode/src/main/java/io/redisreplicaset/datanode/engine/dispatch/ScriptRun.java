@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.command.Command;
 
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.NullConnection;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.client.NullConnection;
+import io.redisreplicaset.datanode.engine.limits.PropagationBudget;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.LibraryFunction;
@@ -19,13 +19,15 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptHost;
-import org.jspecify.annotations.Nullable;
 
 /// One execution of a script, including the commands that it calls.
 ///
 /// The commands run as a separate pseudo-client, so a SELECT in the script does not affect the caller.
 final class ScriptRun implements ScriptHost {
-    private final Diagnostics diagnostics; private final Propagation propagation; private final PropagationBudget propagationBudget; private final ClientState clientState;
+    private final Diagnostics diagnostics;
+    private final Propagation propagation;
+    private final PropagationBudget propagationBudget;
+    private final ClientState clientState;
     private final Admission admission;
     private final Dispatcher dispatcher;
     private final ScriptWatch watch;
@@ -43,14 +45,20 @@ final class ScriptRun implements ScriptHost {
     private boolean mayDebug;
 
     ScriptRun(
-            Diagnostics diagnostics, Propagation propagation, PropagationBudget propagationBudget, ClientState clientState,
+            Diagnostics diagnostics,
+            Propagation propagation,
+            PropagationBudget propagationBudget,
+            ClientState clientState,
             Admission admission,
             Dispatcher dispatcher,
             ScriptWatch watch,
             Invocation in,
             ScriptCode code,
             boolean changesNothing) {
-        this.diagnostics = diagnostics; this.propagation = propagation; this.propagationBudget = propagationBudget; this.clientState = clientState;
+        this.diagnostics = diagnostics;
+        this.propagation = propagation;
+        this.propagationBudget = propagationBudget;
+        this.clientState = clientState;
         this.admission = admission;
         this.dispatcher = dispatcher;
         this.watch = watch;
@@ -107,10 +115,12 @@ final class ScriptRun implements ScriptHost {
         // Check the time limits on each call: a loop over slow commands runs too few Lua instructions to trigger the
         // periodic check.
         watch.check(this, lastCommandEndNanos);
-        Command command = dispatcher.lookup().known(request); if (command == null) {
+        Command command = dispatcher.lookup().known(request);
+        if (command == null) {
             throw refused("ERR Unknown Redis command called from script");
         }
-        CommandSpec spec = command.spec(); try {
+        CommandSpec spec = command.spec();
+        try {
             requireAllowed(spec, request);
         } catch (ErrorReply refused) {
             spec.stats().rejected();
@@ -185,7 +195,8 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public boolean mayRun(Request request) {
-        Command command = dispatcher.lookup().known(request); if (command == null) {
+        Command command = dispatcher.lookup().known(request);
+        if (command == null) {
             throw new ScriptFailure("ERR Invalid command passed to redis.acl_check_cmd()");
         }
         return clientState.access().denial(caller.user(), command.spec(), request) == null;

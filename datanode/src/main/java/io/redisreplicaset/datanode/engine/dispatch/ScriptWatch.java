@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.port.BusyLimits;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
-import io.redisreplicaset.datanode.engine.port.ProcessControl;
-import io.redisreplicaset.datanode.engine.port.ScriptMember;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.port.ScriptMember;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.script.ScriptKilledException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,9 @@ public final class ScriptWatch {
         REFUSES_CLIENTS
     }
 
-    private final Environment env; private final NodeStats stats; private final BusyClock busy;
+    private final Environment env;
+    private final NodeStats stats;
+    private final BusyClock busy;
     private final ScriptYield scriptYield;
     private final ProcessControl process;
     private final @Nullable ScriptMember member;
@@ -59,12 +61,16 @@ public final class ScriptWatch {
     /// @param member null on a standalone data node
     /// @param serveOthers runs the event loop once
     public ScriptWatch(
-            Environment env, NodeStats stats, BusyClock busy,
+            Environment env,
+            NodeStats stats,
+            BusyClock busy,
             ScriptYield scriptYield,
             ProcessControl process,
             @Nullable ScriptMember member,
             Runnable serveOthers) {
-        this.env = env; this.stats = stats; this.busy = busy;
+        this.env = env;
+        this.stats = stats;
+        this.busy = busy;
         this.scriptYield = scriptYield;
         this.process = process;
         this.member = member;

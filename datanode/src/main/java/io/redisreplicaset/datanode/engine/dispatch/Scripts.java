@@ -1,20 +1,20 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.info.MemoryInfoSection;
-import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
-import io.redisreplicaset.datanode.engine.state.Functions;
-import io.redisreplicaset.datanode.engine.port.ProcessControl;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ScriptControl;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.info.MemoryInfoSection;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.port.ProcessControl;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.script.LibraryFunction;
 import io.redisreplicaset.datanode.script.Script;
@@ -34,7 +34,12 @@ public final class Scripts implements ScriptControl, InfoSource {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private final Environment env; private final Diagnostics diagnostics; private final Functions functions; private final Propagation propagation; private final MemoryLimits memoryLimits; private final ClientState clientState;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Functions functions;
+    private final Propagation propagation;
+    private final MemoryLimits memoryLimits;
+    private final ClientState clientState;
     private final Admission admission;
     private final Dispatcher dispatcher;
     private final ScriptWatch watch;
@@ -46,8 +51,23 @@ public final class Scripts implements ScriptControl, InfoSource {
     private @Nullable ScriptRun running;
     private boolean mayDebug;
 
-    public Scripts(Environment env, Diagnostics diagnostics, Functions functions, Propagation propagation, MemoryLimits memoryLimits, ClientState clientState, Admission admission, Dispatcher dispatcher, ProcessControl process, ScriptWatch watch) {
-        this.env = env; this.diagnostics = diagnostics; this.functions = functions; this.propagation = propagation; this.memoryLimits = memoryLimits; this.clientState = clientState;
+    public Scripts(
+            Environment env,
+            Diagnostics diagnostics,
+            Functions functions,
+            Propagation propagation,
+            MemoryLimits memoryLimits,
+            ClientState clientState,
+            Admission admission,
+            Dispatcher dispatcher,
+            ProcessControl process,
+            ScriptWatch watch) {
+        this.env = env;
+        this.diagnostics = diagnostics;
+        this.functions = functions;
+        this.propagation = propagation;
+        this.memoryLimits = memoryLimits;
+        this.clientState = clientState;
         this.admission = admission;
         this.dispatcher = dispatcher;
         this.process = process;
@@ -89,7 +109,17 @@ public final class Scripts implements ScriptControl, InfoSource {
         long nowNanos = env.clock().nanos();
         quarantine.requireAllowed(code, keys, arguments, nowNanos);
         boolean changesNothing = isReader || code.has(ScriptFlag.NO_WRITES);
-        ScriptRun run = new ScriptRun(diagnostics, propagation, memoryLimits.propagationBudget(), clientState, admission, dispatcher, watch, in, code, changesNothing);
+        ScriptRun run = new ScriptRun(
+                diagnostics,
+                propagation,
+                memoryLimits.propagationBudget(),
+                clientState,
+                admission,
+                dispatcher,
+                watch,
+                in,
+                code,
+                changesNothing);
         if (mayDebug) {
             run.allowDebug();
         }
@@ -98,8 +128,7 @@ public final class Scripts implements ScriptControl, InfoSource {
         try {
             switch (code) {
                 case Script script -> engine().run(script, keys, arguments, run, in.reply());
-                case LibraryFunction function ->
-                    functions.engine().call(function, keys, arguments, run, in.reply());
+                case LibraryFunction function -> functions.engine().call(function, keys, arguments, run, in.reply());
             }
         } catch (ScriptFailure failure) {
             if (!failure.isCounted()) {
@@ -196,7 +225,9 @@ public final class Scripts implements ScriptControl, InfoSource {
     @Override
     public boolean isBusyChanging() {
         ScriptRun present = running;
-        return isBusy() && present != null && (present.hasWritten() || dispatcher.scriptYield().progress().hasChanged());
+        return isBusy()
+                && present != null
+                && (present.hasWritten() || dispatcher.scriptYield().progress().hasChanged());
     }
 
     @Override

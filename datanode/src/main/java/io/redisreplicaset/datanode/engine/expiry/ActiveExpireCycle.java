@@ -1,21 +1,25 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.command.LatencyMonitor;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 /// Schedules the active expire cycle: on each tick, and between ticks while expired keys remain.
 public final class ActiveExpireCycle {
     /// The cycle interval while expired keys remain, which gives [Expiry#sweep] 1/4 of the time by default.
     private static final long EVERY_NANOS = 4_000_000;
 
-    private final Clock clock; private final NodeStats stats; private final LatencyMonitor latency;
+    private final Clock clock;
+    private final NodeStats stats;
+    private final LatencyMonitor latency;
     private final Expiry expiry;
     private boolean hasMore;
     private long nextNanos;
 
     public ActiveExpireCycle(Clock clock, NodeStats stats, LatencyMonitor latency, Expiry expiry) {
-        this.clock = clock; this.stats = stats; this.latency = latency;
+        this.clock = clock;
+        this.stats = stats;
+        this.latency = latency;
         this.expiry = expiry;
     }
 

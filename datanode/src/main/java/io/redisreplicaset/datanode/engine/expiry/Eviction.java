@@ -1,22 +1,22 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.state.PauseGate;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.port.EnginePorts;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
-import io.redisreplicaset.datanode.engine.state.LoadProgress;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.WriteThrottle;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
+import io.redisreplicaset.datanode.engine.state.PauseGate;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.EvictionPool;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -51,7 +51,16 @@ public final class Eviction {
     private boolean isBehind;
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
-    public Eviction(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryLimits memoryLimits, ServerDeletions deletions, BooleanSupplier deletionsSuspended, EnginePorts ports, PauseGate pause) {
+    public Eviction(
+            Environment env,
+            Diagnostics diagnostics,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryLimits memoryLimits,
+            ServerDeletions deletions,
+            BooleanSupplier deletionsSuspended,
+            EnginePorts ports,
+            PauseGate pause) {
         this.use = memoryLimits.use();
         this.throttle = memoryLimits.writeThrottle();
         this.stream = writePath.stream();
@@ -63,13 +72,20 @@ public final class Eviction {
         this.latency = diagnostics.latency();
         this.deletions = deletions;
         this.clock = env.clock();
-        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(env.settings(), env.clock(), dataset.state(), dataset.loadProgress(), ports, pause);
+        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean()
+                && !evictsAsReplica(env.settings(), env.clock(), dataset.state(), dataset.loadProgress(), ports, pause);
         // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
         this.pool = new EvictionPool(
                 dataset.keyspace(), new SplittableRandom(env.clock().nanos()));
     }
 
-    private static boolean evictsAsReplica(Settings settings, Clock clock, DatasetState datasetState, LoadProgress loadProgress, EnginePorts ports, PauseGate pause) {
+    private static boolean evictsAsReplica(
+            Settings settings,
+            Clock clock,
+            DatasetState datasetState,
+            LoadProgress loadProgress,
+            EnginePorts ports,
+            PauseGate pause) {
         return !settings.isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
                 && ports.replication().isReplica()
                 && !ports.membership().isMember()

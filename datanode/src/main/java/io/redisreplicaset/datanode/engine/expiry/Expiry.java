@@ -1,22 +1,22 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.command.AccessControl;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyLookup;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.ExpiryIndex;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
@@ -85,7 +85,16 @@ public final class Expiry implements KeyLookup, InfoSource {
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
     /// @param sweepsAsReplica true if this is a replica that may expire the keys written by its own clients
-    public Expiry(Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryUse memoryUse, KeyspaceEvents events, ServerDeletions deletions, BooleanSupplier deletionsSuspended, BooleanSupplier sweepsAsReplica) {
+    public Expiry(
+            Environment env,
+            NodeStats stats,
+            Keyspace keyspace,
+            WritePath writePath,
+            MemoryUse memoryUse,
+            KeyspaceEvents events,
+            ServerDeletions deletions,
+            BooleanSupplier deletionsSuspended,
+            BooleanSupplier sweepsAsReplica) {
         this.settings = env.settings();
         this.keyspace = keyspace;
         this.deletions = deletions;
@@ -205,7 +214,8 @@ public final class Expiry implements KeyLookup, InfoSource {
     private static void requireBudget(Invocation in, Lookup lookup) {
         if (lookup == Lookup.SOURCE_OF_WRITE && in.node().heapBudgetBytes() < 0) {
             throw new ErrorReply("OOM '" + in.spec().name()
-                    + "' found more expired keys or fields than this node can delete and replicate in " + "one command: try again");
+                    + "' found more expired keys or fields than this node can delete and replicate in "
+                    + "one command: try again");
         }
     }
 

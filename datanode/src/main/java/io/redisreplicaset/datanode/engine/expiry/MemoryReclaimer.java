@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 /// Reclaims memory in time slices between event-loop iterations: lazy free, active defragmentation, and returning empty

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.info;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Clock;
 
 /// Measures the longest event-loop iteration, from first request to last reply, for `eventloop_longest_turn_usec` in
 /// INFO.

@@ -1,26 +1,25 @@
 package io.redisreplicaset.datanode.engine.info;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
 
+import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.stats.CommandStats;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Percentiles;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
-import io.redisreplicaset.datanode.text.Ascii;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,15 +73,31 @@ public final class InfoReport {
     /// The mask for the 24-bit LRU clock.
     private static final int LRU_CLOCK = (1 << 24) - 1;
 
-    private final Environment env; private final Diagnostics diagnostics; private final Keyspace keyspace; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientState clientState;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Keyspace keyspace;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
+    private final ClientState clientState;
     private final CommandTable commands;
     private final List<InfoSource> sources;
     private final InstantaneousMetrics rates;
 
-
-
-    public InfoReport(Environment env, Diagnostics diagnostics, Keyspace keyspace, WritePath writePath, MemoryUse memoryUse, ClientState clientState, CommandTable commands, List<InfoSource> sources) {
-        this.env = env; this.diagnostics = diagnostics; this.keyspace = keyspace; this.writePath = writePath; this.memoryUse = memoryUse; this.clientState = clientState;
+    public InfoReport(
+            Environment env,
+            Diagnostics diagnostics,
+            Keyspace keyspace,
+            WritePath writePath,
+            MemoryUse memoryUse,
+            ClientState clientState,
+            CommandTable commands,
+            List<InfoSource> sources) {
+        this.env = env;
+        this.diagnostics = diagnostics;
+        this.keyspace = keyspace;
+        this.writePath = writePath;
+        this.memoryUse = memoryUse;
+        this.clientState = clientState;
         this.commands = commands;
         this.sources = sources;
         this.rates = new InstantaneousMetrics(diagnostics.stats());
@@ -104,12 +119,16 @@ public final class InfoReport {
             switch (section) {
                 case "server" -> server(lines);
                 case "clients" -> clients(lines);
-                case "memory" -> MemoryInfoSection.add(lines, env.settings(), keyspace, writePath.aofBuffer(), memoryUse);
+                case "memory" ->
+                    MemoryInfoSection.add(lines, env.settings(), keyspace, writePath.aofBuffer(), memoryUse);
                 case "stats" -> stats(lines);
                 case "cpu" -> processor(lines);
                 case "commandstats" -> forEachCommand(spec -> commandLine(lines, spec));
                 case "errorstats" ->
-                    diagnostics.stats().errors().forEach((kind, count) -> lines.add("errorstat_" + kind, "count=" + count));
+                    diagnostics
+                            .stats()
+                            .errors()
+                            .forEach((kind, count) -> lines.add("errorstat_" + kind, "count=" + count));
                 case "latencystats" -> latencyStats(lines);
                 case "cluster" -> lines.add("cluster_enabled", 0);
                 case "keyspace" -> keyspace(lines);
@@ -174,8 +193,10 @@ public final class InfoReport {
     }
 
     private void clients(InfoLines lines) {
-        long replicas = clientState.clients().all().stream().filter(Client::isReplica).count();
-        long parked = clientState.clients().all().stream().filter(Client::isBlocked).count();
+        long replicas =
+                clientState.clients().all().stream().filter(Client::isReplica).count();
+        long parked =
+                clientState.clients().all().stream().filter(Client::isBlocked).count();
         lines.add("connected_clients", clientState.clients().size() - replicas)
                 .add("cluster_connections", 0)
                 .add("maxclients", env.settings().whole(Directives.MAX_CLIENTS))
@@ -237,7 +258,9 @@ public final class InfoReport {
                 .add("keyspace_misses", stats.keyspaceMisses)
                 .add("pubsub_channels", clientState.pubSub().channelCount())
                 .add("pubsub_patterns", clientState.pubSub().patternCount())
-                .add("pubsubshard_channels", clientState.pubSub().allShardChannels().size())
+                .add(
+                        "pubsubshard_channels",
+                        clientState.pubSub().allShardChannels().size())
                 .add("latest_fork_usec", 0)
                 .add("total_forks", diagnostics.stats().snapshotJobs)
                 .add("tracking_total_keys", clientState.invalidations().keys())

@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.engine.info;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.Locale;
 

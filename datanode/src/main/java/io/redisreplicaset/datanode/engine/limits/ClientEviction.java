@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientLine;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.BytesOrPercent;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,13 +22,18 @@ public final class ClientEviction implements MemoryPressure.Clients {
 
     private static final long STALLED_UPLOAD_MILLIS = 5000;
 
-    private final Environment env; private final NodeStats stats; private final ClientRegistry clients;
+    private final Environment env;
+    private final NodeStats stats;
+    private final ClientRegistry clients;
     private final MemoryUse use;
     private final Consumer<Client> remover;
 
     /// @param remover closes a client's connection, and forgets the client at once
-    public ClientEviction(Environment env, NodeStats stats, MemoryUse memoryUse, ClientRegistry clients, Consumer<Client> remover) {
-        this.env = env; this.stats = stats; this.clients = clients;
+    public ClientEviction(
+            Environment env, NodeStats stats, MemoryUse memoryUse, ClientRegistry clients, Consumer<Client> remover) {
+        this.env = env;
+        this.stats = stats;
+        this.clients = clients;
         this.use = memoryUse;
         this.remover = remover;
     }

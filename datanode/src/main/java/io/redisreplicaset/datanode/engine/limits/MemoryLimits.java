@@ -1,9 +1,16 @@
 package io.redisreplicaset.datanode.engine.limits;
+
 import io.redisreplicaset.datanode.resp.RespWriter;
 
 /// Memory accounting, and the components that keep the process within its memory limit.
-public record MemoryLimits(MemoryUse use, MemoryPressure pressure, WriteThrottle writeThrottle, OutputBufferBudget outputBudget, PropagationBudget propagationBudget) {
+public record MemoryLimits(
+        MemoryUse use,
+        MemoryPressure pressure,
+        WriteThrottle writeThrottle,
+        OutputBufferBudget outputBudget,
+        PropagationBudget propagationBudget) {
     /// Creates a size-limited buffer for client replies.
     public RespWriter newReplies(int initialBytes) {
         return new RespWriter(initialBytes, use.bufferLimits().replyBytes(), pressure::reserveHeap);
-    }}
+    }
+}

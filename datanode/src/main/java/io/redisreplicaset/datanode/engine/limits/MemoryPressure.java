@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -165,8 +165,7 @@ public final class MemoryPressure implements Memory.Guard {
                 : bytes;
     }
 
-    public @Nullable
-    SharedBytes allocateForClient(int length) {
+    public @Nullable SharedBytes allocateForClient(int length) {
         memory.freeReleased();
         boolean isWithinCap =
                 memory.detachedBytes() + length <= use.bufferLimits().detachedBytes();

@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.port.ProcessMemory;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
@@ -8,6 +6,8 @@ import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.ProcessMemory;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -100,8 +100,8 @@ public final class MemoryUse {
         long configured = settings.whole(Directives.MAX_MEMORY);
         long max = maxOf(memory.capacity());
         if (configured > max && (!budget.isContainer() || budget.maxDataBytes() > max)) {
-            throw new ConfigException(
-                    "this node reserved address space for at most " + max + " bytes of data: restart it with the new maxmemory");
+            throw new ConfigException("this node reserved address space for at most " + max
+                    + " bytes of data: restart it with the new maxmemory");
         }
         budget(budget);
     }

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
+import io.redisreplicaset.datanode.engine.port.Clock;
 import java.util.function.LongSupplier;
 
 /// Limits the Java heap that scripts may use, so that a script fails before heap exhaustion ends the process.

@@ -1,10 +1,9 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTail;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///   WAITING --first bytes written (all bytes, if the length is sent first)--> SENDING --last byte sent--> SENT
 /// ```
 final class FullSyncTransfer {
-    private final Environment env; private final NodeStats stats;
+    private final Environment env;
+    private final NodeStats stats;
     private final ReplicaPeer replica;
     private final SnapshotTail tail;
 
@@ -25,8 +25,10 @@ final class FullSyncTransfer {
 
     private boolean isBegun;
 
-    FullSyncTransfer(Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
-        this.env = env; this.stats = stats;
+    FullSyncTransfer(
+            Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
+        this.env = env;
+        this.stats = stats;
         this.replica = replica;
         this.tail = tail;
         this.mark = isSentWhileWritten ? new SnapshotFraming.UntilMark(env.newId()) : null;

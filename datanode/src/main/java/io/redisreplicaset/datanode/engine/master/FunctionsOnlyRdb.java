@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.Functions;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotAux;
+import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 
 /// Builds an RDB without keys, for `redis-cli --functions-rdb`.

@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
@@ -20,13 +19,23 @@ import java.util.Optional;
 public final class PsyncHandler {
     private static final int PSYNC_ARGUMENTS = 3;
 
-    private final Clock clock; private final NodeLog log; private final NodeStats stats;
+    private final Clock clock;
+    private final NodeLog log;
+    private final NodeStats stats;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final SetMembership membership;
 
-    public PsyncHandler(Clock clock, NodeLog log, NodeStats stats, ReplicationLineage lineage, ReplicaRegistry roster, SetMembership membership) {
-        this.clock = clock; this.log = log; this.stats = stats;
+    public PsyncHandler(
+            Clock clock,
+            NodeLog log,
+            NodeStats stats,
+            ReplicationLineage lineage,
+            ReplicaRegistry roster,
+            SetMembership membership) {
+        this.clock = clock;
+        this.log = log;
+        this.stats = stats;
         this.lineage = lineage;
         this.roster = roster;
         this.membership = membership;
@@ -51,7 +60,8 @@ public final class PsyncHandler {
         peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
         if (roster.isTooOld(peer)) {
             // On NOMASTERLINK every Redis version logs the message, keeps its data and retries a second later.
-            throw new ErrorReply("NOMASTERLINK The data has hash fields with TTLs, which this replica may not " + "support: use Redis 8.0 or later, or HPERSIST them");
+            throw new ErrorReply("NOMASTERLINK The data has hash fields with TTLs, which this replica may not "
+                    + "support: use Redis 8.0 or later, or HPERSIST them");
         }
         PsyncVerdict verdict =
                 bySync ? new PsyncVerdict.FullSync(PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) : judge(in, peer);
@@ -86,9 +96,8 @@ public final class PsyncHandler {
         String line = peer.supportsPsync2 ? "+CONTINUE " + lineage.history().id() + "\r\n" : "+CONTINUE\r\n";
         byte[] bytes = Ascii.bytes(line);
         peer.client().connection().send(bytes, 0, bytes.length);
-        log
-                .notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from
-                        + ", " + (lineage.offset() - from + 1) + " bytes of backlog to send");
+        log.notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from + ", "
+                + (lineage.offset() - from + 1) + " bytes of backlog to send");
     }
 
     private void beginFullSync(Invocation in, ReplicaPeer peer, boolean bySync, PsyncVerdict.Reason why) {

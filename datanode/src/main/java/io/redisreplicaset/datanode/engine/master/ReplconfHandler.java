@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.master;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.master.CommitFeed;

@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.master.FlowControl;
@@ -28,13 +27,17 @@ final class ReplicaBackPressure {
 
     private static final long PACE_CHECK_NANOS = 5_000_000;
 
-    private final Environment env; private final WritePath writePath; private final MemoryUse memoryUse;
+    private final Environment env;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
     private final FlowControl flow = new FlowControl();
     private final ReplicaPacing pacing = new ReplicaPacing();
     private boolean isQuorum;
 
     ReplicaBackPressure(Environment env, WritePath writePath, MemoryUse memoryUse) {
-        this.env = env; this.writePath = writePath; this.memoryUse = memoryUse;
+        this.env = env;
+        this.writePath = writePath;
+        this.memoryUse = memoryUse;
     }
 
     boolean hasDroppedMembers(long nowNanos) {
@@ -50,9 +53,7 @@ final class ReplicaBackPressure {
         isQuorum = commitOffset != CommitNotice.UNTRACKED;
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
-                Math.min(
-                        memoryUse.bufferLimits().outputBytes(),
-                        Math.max(limits.hardBytes(), limits.backlogBytes())));
+                Math.min(memoryUse.bufferLimits().outputBytes(), Math.max(limits.hardBytes(), limits.backlogBytes())));
         long soft =
                 limits.softBytes() == 0 ? hard : Math.min(hard, Math.max(limits.softBytes(), limits.backlogBytes()));
         long threshold = Math.min(hard / 2, soft / 4 * 3);
@@ -68,7 +69,12 @@ final class ReplicaBackPressure {
         long limit = flow.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, pace, nowNanos);
         long timeoutNanos = MILLISECONDS.toNanos(env.settings().whole(Directives.REPLICASET_QUORUM_MILLIS))
                 + writePath.replyGate().extensionNanos(nowNanos);
-        writePath.backPressure().limit(limit, flow.stuckNanos() > timeoutNanos && !writePath.mastership().isNew(nowNanos));
+        writePath
+                .backPressure()
+                .limit(
+                        limit,
+                        flow.stuckNanos() > timeoutNanos
+                                && !writePath.mastership().isNew(nowNanos));
     }
 
     private long paceFor(ReplicaPeer peer, long threshold, long hard, long nowNanos) {

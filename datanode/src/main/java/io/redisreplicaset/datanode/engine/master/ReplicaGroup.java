@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.util.ArrayList;
 import java.util.List;

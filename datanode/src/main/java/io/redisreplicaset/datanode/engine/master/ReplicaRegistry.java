@@ -1,17 +1,16 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.master.AckLedger;
@@ -38,7 +37,11 @@ public final class ReplicaRegistry {
     /// Disconnecting a replica must free at least this much memory to be worth a full sync.
     private static final long MIN_RECOVERED_BYTES = 4 << 20;
 
-    private final Environment env; private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final MemoryLimits memoryLimits;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Keyspace keyspace;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
     private final ReplicaBackPressure backPressure;
 
@@ -60,8 +63,18 @@ public final class ReplicaRegistry {
     /// The last offset at which the replication stream may contain hash field TTL commands.
     private long lastFieldTtlOffset = -1;
 
-    public ReplicaRegistry(Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ReplicaOutput.Source outputs) {
-        this.env = env; this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.memoryLimits = memoryLimits;
+    public ReplicaRegistry(
+            Environment env,
+            NodeStats stats,
+            Keyspace keyspace,
+            WritePath writePath,
+            MemoryLimits memoryLimits,
+            ReplicaOutput.Source outputs) {
+        this.env = env;
+        this.stats = stats;
+        this.keyspace = keyspace;
+        this.writePath = writePath;
+        this.memoryLimits = memoryLimits;
         this.outputs = outputs;
         this.backPressure = new ReplicaBackPressure(env, writePath, memoryLimits.use());
         this.emptySinceNanos = env.clock().nanos();
@@ -164,7 +177,9 @@ public final class ReplicaRegistry {
     /// Requests another iteration if scripts or postponed writes ran after [#pump], so that they replicate before the
     /// next tick.
     public long nanosUntilNextRun() {
-        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset() ? 0 : backPressure.nanosUntilNextRun();
+        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset()
+                ? 0
+                : backPressure.nanosUntilNextRun();
     }
 
     /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
@@ -182,7 +197,9 @@ public final class ReplicaRegistry {
             ReplicaPeer peer = attached.get(i);
             if (!peer.supportsFieldTtls) {
                 env.log()
-                        .warning("Disconnecting replica " + peer.name() + ": the data now has hash field TTLs, and the replica did not announce support for" + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
+                        .warning("Disconnecting replica " + peer.name()
+                                + ": the data now has hash field TTLs, and the replica did not announce support for"
+                                + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
                 drop(peer);
             }
         }

@@ -1,16 +1,15 @@
 package io.redisreplicaset.datanode.engine.master;
-import io.redisreplicaset.datanode.engine.state.Functions;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.state.Functions;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
@@ -31,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSnapshots implements SnapshotScheduler.User {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final Environment env; private final NodeStats stats; private final Functions functions;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Functions functions;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final SnapshotScheduler snapshotScheduler;
@@ -47,12 +48,16 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     /// @param facts supplies the replication metadata for new snapshots
     public ReplicaSnapshots(
-            Environment env, NodeStats stats, Functions functions,
+            Environment env,
+            NodeStats stats,
+            Functions functions,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             SnapshotScheduler snapshotScheduler,
             RdbMetadataSource facts) {
-        this.env = env; this.stats = stats; this.functions = functions;
+        this.env = env;
+        this.stats = stats;
+        this.functions = functions;
         this.lineage = lineage;
         this.roster = roster;
         this.snapshotScheduler = snapshotScheduler;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.resp.MapWriter;
 
 /// The status fields that keep changing while the main thread is busy.

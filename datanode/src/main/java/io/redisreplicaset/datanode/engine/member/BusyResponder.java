@@ -1,16 +1,15 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.LoginChallenge;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -40,7 +39,8 @@ public final class BusyResponder {
         }
     }
 
-    private final Clock clock; private final BusyClock busy;
+    private final Clock clock;
+    private final BusyClock busy;
     private final InternalPassword password;
     private final MemberMachine machine;
     private final long detectionMillis;
@@ -48,8 +48,15 @@ public final class BusyResponder {
     /// The current replication offset, written by the main thread.
     private final AtomicLong streamOffset = new AtomicLong();
 
-    BusyResponder(Settings settings, Clock clock, BusyClock busy, ReplicationStream stream, InternalPassword password, MemberMachine machine) {
-        this.clock = clock; this.busy = busy;
+    BusyResponder(
+            Settings settings,
+            Clock clock,
+            BusyClock busy,
+            ReplicationStream stream,
+            InternalPassword password,
+            MemberMachine machine) {
+        this.clock = clock;
+        this.busy = busy;
         this.password = password;
         this.machine = machine;
         this.detectionMillis = BusyLimits.of(settings).detectionMillis();
@@ -109,7 +116,7 @@ public final class BusyResponder {
     private Optional<Login> answer(
             String subcommand, Request request, Login login, StatusSnapshot snapshot, RespWriter reply) {
         long nowNanos = clock.nanos();
-        
+
         if (subcommand.equals("status") && request.count() == 2) {
             snapshot.writeStatus(reply, busy, nowNanos);
         } else if (subcommand.equals("watch") && request.count() == 2) {

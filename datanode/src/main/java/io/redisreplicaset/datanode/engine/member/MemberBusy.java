@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
-import io.redisreplicaset.datanode.config.Settings;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.state.BusyClock;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.port.ScriptMember;
+import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 
 /// Keeps a member from blaming its peers for delays caused by its own long commands, and supplies the membership state
@@ -17,7 +16,9 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     /// The status snapshot is refreshed at this interval even without an event.
     private static final long SNAPSHOT_NANOS = MILLISECONDS.toNanos(100);
 
-    private final Settings settings; private final BusyClock busy; private final ReplyGate replyGate;
+    private final Settings settings;
+    private final BusyClock busy;
+    private final ReplyGate replyGate;
     private final MemberMachine machine;
     private final BusyLimits limits;
     private long nextSnapshotNanos;
@@ -26,7 +27,9 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     private boolean wasBusy;
 
     MemberBusy(Settings settings, BusyClock busy, ReplyGate replyGate, MemberMachine machine) {
-        this.settings = settings; this.busy = busy; this.replyGate = replyGate;
+        this.settings = settings;
+        this.busy = busy;
+        this.replyGate = replyGate;
         this.machine = machine;
         this.limits = BusyLimits.of(settings);
     }

@@ -1,11 +1,10 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.state.Dataset;
+
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -21,13 +20,17 @@ import java.util.Optional;
 /// Replication's interface to membership. It decides which upstream's data this node accepts, and which replicas may
 /// sync from it.
 final class MemberHistory implements SetMembership, SourcePorts.Member {
-    private final Clock clock; private final NodeLog log; private final Dataset dataset;
+    private final Clock clock;
+    private final NodeLog log;
+    private final Dataset dataset;
     private final InternalPassword password;
     private final MemberMachine machine;
     private boolean beganWithBackup;
 
     MemberHistory(Clock clock, NodeLog log, Dataset dataset, InternalPassword password, MemberMachine machine) {
-        this.clock = clock; this.log = log; this.dataset = dataset;
+        this.clock = clock;
+        this.log = log;
+        this.dataset = dataset;
         this.password = password;
         this.machine = machine;
     }
@@ -124,11 +127,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             }
             boolean isTaken =
                     machine.membership().marker().filter(marker::equals).isPresent();
-            log
-                    .notice(
-                            isTaken
-                                    ? "Replication stream entered epoch " + marker.epoch() + " at offset " + endOffset
-                                    : "Ignoring the epoch marker at offset " + endOffset + ": epoch " + marker.epoch() + " is implausibly high");
+            log.notice(
+                    isTaken
+                            ? "Replication stream entered epoch " + marker.epoch() + " at offset " + endOffset
+                            : "Ignoring the epoch marker at offset " + endOffset + ": epoch " + marker.epoch()
+                                    + " is implausibly high");
             return true;
         } catch (IllegalArgumentException foreign) {
             log.warning("Epoch marker refused: " + foreign.getMessage());

@@ -1,19 +1,18 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.command.notify.PubSub;
 
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.Succession;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember.MemberDisk;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember.Ports;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.Succession;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.source.Importer;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.membership.ClientStatusMessage;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -35,7 +34,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The state machine exists only once the data is loaded. Until then, commands that need it get -LOADING.
 final class MemberMachine {
-    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final PubSub pubSub;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
+    private final PubSub pubSub;
     private final boolean holdsReplies;
     private final boolean waitsForDisk;
     private final StatusWatchers watchers;
@@ -52,8 +56,20 @@ final class MemberMachine {
     private long appendedEpoch;
     private @Nullable Importer importer;
 
-    MemberMachine(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryUse memoryUse, PubSub pubSub, MembershipConfig config) {
-        this.env = env; this.diagnostics = diagnostics; this.dataset = dataset; this.writePath = writePath; this.memoryUse = memoryUse; this.pubSub = pubSub;
+    MemberMachine(
+            Environment env,
+            Diagnostics diagnostics,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryUse memoryUse,
+            PubSub pubSub,
+            MembershipConfig config) {
+        this.env = env;
+        this.diagnostics = diagnostics;
+        this.dataset = dataset;
+        this.writePath = writePath;
+        this.memoryUse = memoryUse;
+        this.pubSub = pubSub;
         this.holdsReplies = config.holdsReplies();
         this.waitsForDisk = config.waitsForDisk();
         this.watchers = new StatusWatchers(env.clock(), env.log(), this::writeStatus, this::publishStatus);
@@ -164,7 +180,10 @@ final class MemberMachine {
                 scratch,
                 status,
                 new MemberStatus.Timing(membership().heardMaster(nowNanos), serving.servingMillis(status, nowNanos)),
-                env.settings(), diagnostics, dataset, memoryUse,
+                env.settings(),
+                diagnostics,
+                dataset,
+                memoryUse,
                 ports().replication(),
                 new DiskReport(
                         promises.canPromise(),
@@ -268,8 +287,13 @@ final class MemberMachine {
 
     private void appendMarker(HistoryMarker marker) {
         MemberReplication replication = ports().replication();
-        writePath.mastership().begin(new Succession(
-                replication.replicationId(), replication.secondReplicationId(), replication.secondOffset() - 1)); pubSub.recent().keepFrom(writePath.stream().offset(), env.clock().nanos());
+        writePath
+                .mastership()
+                .begin(new Succession(
+                        replication.replicationId(),
+                        replication.secondReplicationId(),
+                        replication.secondOffset() - 1));
+        pubSub.recent().keepFrom(writePath.stream().offset(), env.clock().nanos());
         long end = replication.appendMarker(marker);
         appendedOffset = end;
         if (marker.epoch() != appendedEpoch) {

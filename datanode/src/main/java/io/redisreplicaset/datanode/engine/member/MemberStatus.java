@@ -1,20 +1,18 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.state.LoadProgress;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
 
 import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Certificates;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
-import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
@@ -35,7 +33,10 @@ final class MemberStatus {
             RespWriter reply,
             MembershipStatus status,
             Timing timing,
-            Settings settings, Diagnostics diagnostics, Dataset dataset, MemoryUse memoryUse,
+            Settings settings,
+            Diagnostics diagnostics,
+            Dataset dataset,
+            MemoryUse memoryUse,
             MemberReplication replication,
             DiskReport disk,
             Optional<SourceReport> source) {

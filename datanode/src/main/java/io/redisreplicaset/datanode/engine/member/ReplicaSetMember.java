@@ -1,21 +1,18 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.ClientState;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
 
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.MembershipControl;
-import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.ScriptMember;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
 import io.redisreplicaset.datanode.engine.snapshot.Saves;
@@ -23,7 +20,9 @@ import io.redisreplicaset.datanode.engine.source.Importer;
 import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.source.SourceReport;
-import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
@@ -70,7 +69,12 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         void handOffToNextMaster();
     }
 
-    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
+    private final ClientState clientState;
     private final MembershipConfig config;
     private final MemberMachine machine;
     private final MemberHistory history;
@@ -84,13 +88,20 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     private long storedEpoch;
 
     public ReplicaSetMember(EngineCore core, MembershipConfig config, InternalPassword password) {
-        this.env = core.env(); this.diagnostics = core.diagnostics(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clientState = core.clientState();
+        this.env = core.env();
+        this.diagnostics = core.diagnostics();
+        this.dataset = core.dataset();
+        this.writePath = core.writePath();
+        this.memoryLimits = core.memoryLimits();
+        this.clientState = core.clientState();
         this.config = config;
-        machine = new MemberMachine(env, diagnostics, dataset, writePath, memoryLimits.use(), clientState.pubSub(), config);
+        machine = new MemberMachine(
+                env, diagnostics, dataset, writePath, memoryLimits.use(), clientState.pubSub(), config);
         history = new MemberHistory(env.clock(), env.log(), dataset, password, machine);
         busy = new MemberBusy(env.settings(), diagnostics.busy(), writePath.replyGate(), machine);
         diagnostics.busy().onReturn(busy);
-        responder = new BusyResponder(env.settings(), env.clock(), diagnostics.busy(), writePath.stream(), password, machine);
+        responder = new BusyResponder(
+                env.settings(), env.clock(), diagnostics.busy(), writePath.stream(), password, machine);
         peers = new MemberPeers(env.clock(), machine, busy);
         command = new ReplicasetCommand(env.clock(), password, machine);
         dataset.runtimeState().enable(this::replicatesRuntimeState);
@@ -117,7 +128,15 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     /// Injects the dependencies for replicating from an external source.
     public void connect(SourcePorts ports) {
-        Importer importer = new Importer(env, diagnostics.stats(), dataset, writePath, memoryLimits.pressure(), clientState.clients(), ports, history);
+        Importer importer = new Importer(
+                env,
+                diagnostics.stats(),
+                dataset,
+                writePath,
+                memoryLimits.pressure(),
+                clientState.clients(),
+                ports,
+                history);
         machine.connect(importer);
         command.connect(
                 new SourceCommand(dataset, history, importer, command.password().orElseThrow()));

@@ -1,17 +1,16 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.CoordinatorCommands;
@@ -160,10 +159,7 @@ final class ReplicasetCommand implements MembershipControl {
 
     private static long epoch(Invocation in, int index) {
         return in.whole(
-                index,
-                1,
-                Long.MAX_VALUE - 1,
-                "ERR epoch: expected a positive integer, got '" + in.text(index) + "'");
+                index, 1, Long.MAX_VALUE - 1, "ERR epoch: expected a positive integer, got '" + in.text(index) + "'");
     }
 
     private void fence(CoordinatorCommands commands, Invocation in, long nowNanos) {
@@ -246,7 +242,8 @@ final class ReplicasetCommand implements MembershipControl {
 
     private static List<PeerAddress> peers(Invocation in) {
         if ((in.count() - 3) % 3 != 0) {
-            throw new ErrorReply("ERR peers: expected 'name host port' for each, got " + (in.count() - 3) + " arguments");
+            throw new ErrorReply(
+                    "ERR peers: expected 'name host port' for each, got " + (in.count() - 3) + " arguments");
         }
         List<PeerAddress> peers = new ArrayList<>();
         for (int i = 3; i < in.count(); i += 3) {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;

@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,8 @@ final class StatusWatchers {
 
     private static final long ALIVE_NANOS = 1_000_000_000L;
 
-    private final Clock clock; private final NodeLog log;
+    private final Clock clock;
+    private final NodeLog log;
     private final Consumer<RespWriter> status;
     private final Runnable publish;
     private final List<Client> watchers = new ArrayList<>();
@@ -28,7 +28,8 @@ final class StatusWatchers {
     /// @param publish only refreshes the snapshot
     StatusWatchers(Clock clock, NodeLog log, Consumer<RespWriter> status, Runnable publish) {
         this.publish = publish;
-        this.clock = clock; this.log = log;
+        this.clock = clock;
+        this.log = log;
         this.status = status;
     }
 
@@ -74,8 +75,8 @@ final class StatusWatchers {
 
     private void push(Client watcher, String event) {
         if (watcher.connection().pendingBytes() > MAX_PENDING_BYTES) {
-            log
-                    .warning("Disconnecting REPLICASET WATCH client " + watcher.connection().remoteAddress() + ": too much unread output");
+            log.warning("Disconnecting REPLICASET WATCH client "
+                    + watcher.connection().remoteAddress() + ": too much unread output");
             watcher.connection().close();
             return;
         }

@@ -62,8 +62,10 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         return detectionMillis / 2;
     }
 
-/// When a command other than a script is killed: early enough that the operator does not start a failover.
-public long commandMillis() { return busyMillis - detectionMillis / 4; }
+    /// When a command other than a script is killed: early enough that the operator does not start a failover.
+    public long commandMillis() {
+        return busyMillis - detectionMillis / 4;
+    }
 
     private long stallMillis() {
         return Math.min(busyMillis, MAX_STALL_MILLIS);

@@ -1,7 +1,8 @@
 package io.redisreplicaset.datanode.engine.port;
+
+import io.redisreplicaset.datanode.config.Settings;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
-import io.redisreplicaset.datanode.config.Settings;
 
 /// The settings, clock, log and random numbers of the process. Tests supply their own.
 ///
@@ -12,4 +13,5 @@ public record Environment(Settings settings, Clock clock, NodeLog log, RandomGen
         byte[] bytes = new byte[20];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
-    }}
+    }
+}

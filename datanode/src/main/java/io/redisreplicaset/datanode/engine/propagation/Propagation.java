@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.propagation;
 
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Rewrite;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;

@@ -93,7 +93,8 @@ final class PropagationBuffer {
 
     private void requireNothingBorrowed() {
         if (borrowed != null) {
-            throw new IllegalStateException("cannot add a command after addBorrowed(): it would be replicated out of order");
+            throw new IllegalStateException(
+                    "cannot add a command after addBorrowed(): it would be replicated out of order");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.propagation;
-import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;

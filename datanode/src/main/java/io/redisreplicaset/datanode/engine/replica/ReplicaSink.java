@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import java.util.Optional;
@@ -16,7 +15,12 @@ import java.util.Optional;
 ///
 /// @param idChanged called when the replication ID changes, which readers of the stream must learn
 public record ReplicaSink(
-        ReplicationStream stream, AofBuffer aofBuffer, ReplicationLineage lineage, SetMembership membership, UpstreamLoads loads, Runnable idChanged)
+        ReplicationStream stream,
+        AofBuffer aofBuffer,
+        ReplicationLineage lineage,
+        SetMembership membership,
+        UpstreamLoads loads,
+        Runnable idChanged)
         implements ReplicationSink {
 
     @Override

@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.state.Functions;
 
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotAux;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.state.Functions;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
@@ -30,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 ///   take… --arrived--> flushing to disk --committed--> loading from disk --> renamed, if kept --> IN_PLACE
 /// ```
 final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Listener {
-    private final Settings settings; private final NodeLog log; private final Keyspace keyspace; private final Functions functions;
+    private final Settings settings;
+    private final NodeLog log;
+    private final Keyspace keyspace;
+    private final Functions functions;
     private final SnapshotLoads loads;
     private final UpstreamTarget target;
     private final SnapshotDisk disk;
@@ -92,9 +94,19 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
 
     /// @param keepsFile whether the file becomes this node's RDB file once loaded
     UpstreamFileLoad(
-            Settings settings, NodeLog log, Keyspace keyspace, Functions functions, SnapshotLoads loads, UpstreamTarget target, SnapshotDisk disk, boolean keepsFile) {
+            Settings settings,
+            NodeLog log,
+            Keyspace keyspace,
+            Functions functions,
+            SnapshotLoads loads,
+            UpstreamTarget target,
+            SnapshotDisk disk,
+            boolean keepsFile) {
         this.keepsFile = keepsFile;
-        this.settings = settings; this.log = log; this.keyspace = keyspace; this.functions = functions;
+        this.settings = settings;
+        this.log = log;
+        this.keyspace = keyspace;
+        this.functions = functions;
         this.loads = loads;
         this.target = target;
         this.disk = disk;
@@ -154,7 +166,8 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         disk.remove(
                 directory,
                 fileName,
-                why -> log.warning("Could not remove " + fileName + " (it will be removed at the next startup): " + why));
+                why -> log.warning(
+                        "Could not remove " + fileName + " (it will be removed at the next startup): " + why));
     }
 
     @Override

@@ -1,17 +1,16 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.client.Connection.StopReason;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.LineReader;
@@ -32,7 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class UpstreamFollower {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
-    private final Environment env; private final NodeStats stats; private final Keyspace keyspace; private final MemoryPressure pressure; private final ClientRegistry clients;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Keyspace keyspace;
+    private final MemoryPressure pressure;
+    private final ClientRegistry clients;
     private final Engine engine;
     private final ReplicationSink sink;
     private final SetMembership membership;
@@ -53,12 +56,21 @@ public final class UpstreamFollower {
     private @Nullable UpstreamLoad load;
 
     public UpstreamFollower(
-            Environment env, NodeStats stats, Keyspace keyspace, AofBuffer aofBuffer, MemoryPressure pressure, ClientRegistry clients,
+            Environment env,
+            NodeStats stats,
+            Keyspace keyspace,
+            AofBuffer aofBuffer,
+            MemoryPressure pressure,
+            ClientRegistry clients,
             Engine engine,
             SetMembership membership,
             UpstreamConnection.Connector connector,
             ReplicationSink sink) {
-        this.env = env; this.stats = stats; this.keyspace = keyspace; this.pressure = pressure; this.clients = clients;
+        this.env = env;
+        this.stats = stats;
+        this.keyspace = keyspace;
+        this.pressure = pressure;
+        this.clients = clients;
         this.engine = engine;
         this.sink = sink;
         this.membership = membership;

@@ -1,16 +1,15 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -18,7 +17,9 @@ import java.util.Optional;
 
 /// Chooses how the RDB of a full sync is loaded.
 public final class UpstreamLoads {
-    private final Environment env; private final Dataset dataset; private final MemoryUse memoryUse;
+    private final Environment env;
+    private final Dataset dataset;
+    private final MemoryUse memoryUse;
     private final ReplicationLineage lineage;
     private final Runnable stopReaders;
     private final SetMembership membership;
@@ -27,13 +28,17 @@ public final class UpstreamLoads {
 
     /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
     public UpstreamLoads(
-            Environment env, Dataset dataset, MemoryUse memoryUse,
+            Environment env,
+            Dataset dataset,
+            MemoryUse memoryUse,
             ReplicationLineage lineage,
             Runnable stopReaders,
             SetMembership membership,
             SnapshotLoads loads,
             SnapshotDisk disk) {
-        this.env = env; this.dataset = dataset; this.memoryUse = memoryUse;
+        this.env = env;
+        this.dataset = dataset;
+        this.memoryUse = memoryUse;
         this.lineage = lineage;
         this.stopReaders = stopReaders;
         this.membership = membership;
@@ -63,7 +68,8 @@ public final class UpstreamLoads {
     ///
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
-        UpstreamTarget target = new UpstreamTarget(env.clock(), env.log(), dataset, lineage, stopReaders, membership, id, offset);
+        UpstreamTarget target =
+                new UpstreamTarget(env.clock(), env.log(), dataset, lineage, stopReaders, membership, id, offset);
         long expectedBytes = expectedBytes(framing);
         if (membership.isMember()) {
             return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));
@@ -77,7 +83,8 @@ public final class UpstreamLoads {
         }
         boolean wantsNoFile = env.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
                 && env.settings().get(Directives.SAVE).isEmpty();
-        return new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, !wantsNoFile);
+        return new UpstreamFileLoad(
+                env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, !wantsNoFile);
     }
 
     static long expectedBytes(SnapshotFraming framing) {
@@ -98,8 +105,11 @@ public final class UpstreamLoads {
             }
             case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
             case IN_A_FILE_FIRST -> {
-                env.log().notice("Not enough memory for both the old and the new data: saving the full sync to " + "disk first");
-                yield new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, false);
+                env.log()
+                        .notice("Not enough memory for both the old and the new data: saving the full sync to "
+                                + "disk first");
+                yield new UpstreamFileLoad(
+                        env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, false);
             }
         };
     }

@@ -1,16 +1,15 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.replica.StreamReader;
@@ -38,7 +37,8 @@ final class UpstreamStream implements StreamReader.Applier {
     /// Replicated commands that do not depend on the selected database.
     private static final List<String> DATABASE_INDEPENDENT = List.of("ping", "replconf", "multi");
 
-    private final Environment env; private final NodeStats stats;
+    private final Environment env;
+    private final NodeStats stats;
     private final Engine engine;
     private final Client client;
     private final ReplicationSink sink;
@@ -75,8 +75,17 @@ final class UpstreamStream implements StreamReader.Applier {
         }
     }
 
-    UpstreamStream(Environment env, NodeStats stats, Keyspace keyspace, MemoryPressure pressure, Engine engine, Client client, ReplicationSink sink, SetMembership membership) {
-        this.env = env; this.stats = stats;
+    UpstreamStream(
+            Environment env,
+            NodeStats stats,
+            Keyspace keyspace,
+            MemoryPressure pressure,
+            Engine engine,
+            Client client,
+            ReplicationSink sink,
+            SetMembership membership) {
+        this.env = env;
+        this.stats = stats;
         this.engine = engine;
         this.reader = new StreamReader(pressure::allocateForStream, pressure::clearHeapForStream);
         this.client = client;
@@ -169,7 +178,8 @@ final class UpstreamStream implements StreamReader.Applier {
             if (marker != null && !sink.mayContinueWith(marker)) {
                 marker = null;
                 applyError = new ApplyError(
-                        "rejected an epoch marker from its master that does not continue its replication " + "stream", ApplyError.Kind.FOREIGN_MARKER);
+                        "rejected an epoch marker from its master that does not continue its replication " + "stream",
+                        ApplyError.Kind.FOREIGN_MARKER);
                 return After.STOP;
             }
             requireDatabase(request);
@@ -180,9 +190,7 @@ final class UpstreamStream implements StreamReader.Applier {
             long changesBefore = stats.dirty;
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
             if (failed != null) {
-                report(
-                        failed,
-                        stats.dirty == changesBefore ? ApplyError.Kind.REFUSED : ApplyError.Kind.HALF_APPLIED);
+                report(failed, stats.dirty == changesBefore ? ApplyError.Kind.REFUSED : ApplyError.Kind.HALF_APPLIED);
             }
         }
         if (request.isTruncated() && applyError == null) {

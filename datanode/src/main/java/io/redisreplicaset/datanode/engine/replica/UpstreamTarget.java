@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.engine.state.Dataset;
+
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
-
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 
@@ -16,7 +15,9 @@ final class UpstreamTarget implements FullSyncListener {
     /// How long clients block on a small RDB load before they get -LOADING, in case the disk hangs.
     private static final long BRIEF_NANOS = 2_000_000_000;
 
-    private final Clock clock; private final NodeLog log; private final Dataset dataset;
+    private final Clock clock;
+    private final NodeLog log;
+    private final Dataset dataset;
     private final ReplicationLineage lineage;
     private final Runnable stopReaders;
     private final SetMembership membership;
@@ -30,13 +31,17 @@ final class UpstreamTarget implements FullSyncListener {
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     /// @param offset the RDB's replication offset
     UpstreamTarget(
-            Clock clock, NodeLog log, Dataset dataset,
+            Clock clock,
+            NodeLog log,
+            Dataset dataset,
             ReplicationLineage lineage,
             Runnable stopReaders,
             SetMembership membership,
             Optional<ReplicationId> id,
             long offset) {
-        this.clock = clock; this.log = log; this.dataset = dataset;
+        this.clock = clock;
+        this.log = log;
+        this.dataset = dataset;
         this.lineage = lineage;
         this.stopReaders = stopReaders;
         this.membership = membership;
@@ -92,7 +97,8 @@ final class UpstreamTarget implements FullSyncListener {
         facts.marker().ifPresent(marker -> {
             if (!membership.markerApplied(marker, offset)) {
                 // Unreachable: `mayReplaceDataBy` accepted this marker before the swap.
-                throw new IllegalStateException("the RDB's epoch marker was rejected after it passed validation: " + marker);
+                throw new IllegalStateException(
+                        "the RDB's epoch marker was rejected after it passed validation: " + marker);
             }
         });
     }

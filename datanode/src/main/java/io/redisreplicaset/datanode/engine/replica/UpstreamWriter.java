@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.engine.replica;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide.Ack;
@@ -26,14 +25,16 @@ final class UpstreamWriter {
     private static final byte[] OLD_SYNC = Ascii.bytes("SYNC\r\n");
     private static final byte[] EMPTY_LINE = {'\n'};
 
-    private final Settings settings; private final NodeStats stats;
+    private final Settings settings;
+    private final NodeStats stats;
     private final SetMembership membership;
     private final RespWriter writer = new RespWriter(512);
     private final Map<String, Ack> relayed = new LinkedHashMap<>();
     private boolean isAckWanted;
 
     UpstreamWriter(Settings settings, NodeStats stats, SetMembership membership) {
-        this.settings = settings; this.stats = stats;
+        this.settings = settings;
+        this.stats = stats;
         this.membership = membership;
     }
 

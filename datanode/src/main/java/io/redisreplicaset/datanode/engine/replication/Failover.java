@@ -1,16 +1,15 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.replication.master.FailoverRequest;
 import io.redisreplicaset.datanode.replication.master.ReplicaSession;
@@ -28,9 +27,8 @@ import java.util.Optional;
 /// <id> <offset> FAILOVER`. An unreachable target is retried until FAILOVER ABORT.
 final class Failover {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final String OF_A_SET =
-            "ERR This node belongs to a set: to change the master, annotate the " + "RedisReplicaSet with"
-                    + " redisreplicaset.io/switchover-to=<node>";
+    private static final String OF_A_SET = "ERR This node belongs to a set: to change the master, annotate the "
+            + "RedisReplicaSet with" + " redisreplicaset.io/switchover-to=<node>";
 
     private sealed interface Stage {
         record None() implements Stage {}
@@ -40,7 +38,8 @@ final class Failover {
         record HandingOver(FailoverRequest.Address to) implements Stage {}
     }
 
-    private final Clock clock; private final NodeLog log;
+    private final Clock clock;
+    private final NodeLog log;
     private final Engine engine;
     private final ReplicationControl replication;
     private final ReplicationLineage lineage;
@@ -52,13 +51,15 @@ final class Failover {
     private String grantedOffset = "";
 
     Failover(
-            Clock clock, NodeLog log,
+            Clock clock,
+            NodeLog log,
             Engine engine,
             ReplicationControl replication,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower) {
-        this.clock = clock; this.log = log;
+        this.clock = clock;
+        this.log = log;
         this.engine = engine;
         this.replication = replication;
         this.lineage = lineage;
@@ -145,9 +146,8 @@ final class Failover {
         if (refusal.isPresent()) {
             throw new ErrorReply(refusal.get());
         }
-        log
-                .notice("FAILOVER to " + order.target().map(Object::toString).orElse("any replica")
-                        + " started: pausing writes");
+        log.notice("FAILOVER to " + order.target().map(Object::toString).orElse("any replica")
+                + " started: pausing writes");
         replication.requestAcks();
         enter(new Stage.Waiting(order, clock.nanos()));
     }

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.replication;
 
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
 import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 

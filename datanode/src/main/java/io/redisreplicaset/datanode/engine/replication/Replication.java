@@ -1,31 +1,33 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
 
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.UpstreamAddress;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
-import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
 import io.redisreplicaset.datanode.engine.master.PsyncHandler;
 import io.redisreplicaset.datanode.engine.master.ReplconfHandler;
 import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
 import io.redisreplicaset.datanode.engine.master.ReplicaSnapshots;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
+import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
+import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
+import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
@@ -33,11 +35,8 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
-import io.redisreplicaset.datanode.engine.replica.LinkReport;
-import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
-import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
-import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
-import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
@@ -61,7 +60,12 @@ public final class Replication
         implements ReplicationControl, ShutdownParticipants.Replicas, EventLoopTask, InfoSource, RdbMetadataSource {
     private static final int FAILOVER_ARGUMENTS = 4;
 
-    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientRegistry clients;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryLimits memoryLimits;
+    private final ClientRegistry clients;
     private final Ports ports;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
@@ -93,12 +97,20 @@ public final class Replication
             ReplicaReports reports) {}
 
     public Replication(EngineCore core, Ports ports) {
-        this.env = core.env(); this.diagnostics = core.diagnostics(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clients = core.clientState().clients();
+        this.env = core.env();
+        this.diagnostics = core.diagnostics();
+        this.dataset = core.dataset();
+        this.writePath = core.writePath();
+        this.memoryLimits = core.memoryLimits();
+        this.clients = core.clientState().clients();
         this.ports = ports;
         this.lineage = new ReplicationLineage(env, writePath.stream(), writePath.propagation());
-        this.roster = new ReplicaRegistry(env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, ports.outputs());
-        this.requests = new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
-        this.snapshots = new ReplicaSnapshots(env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
+        this.roster = new ReplicaRegistry(
+                env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, ports.outputs());
+        this.requests =
+                new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
+        this.snapshots = new ReplicaSnapshots(
+                env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
         this.cron = new ReplicationCron(env, writePath.stream(), this, ports.membership(), lineage, roster, snapshots);
         writePath.propagation().closedWhile(() -> !producesStream());
     }
@@ -107,16 +119,34 @@ public final class Replication
     public void connect(Engine itsEngine) {
         engine = itsEngine;
         snapshots.savesBy(() -> itsEngine.snapshots().saveInBackground(true, false));
-        UpstreamLoads loads =
-                new UpstreamLoads(env, dataset, memoryLimits.use(), lineage, this::detachReaders, ports.membership(), ports.loads(), ports.disk());
-        ReplicaSink intake = new ReplicaSink(writePath.stream(), writePath.aofBuffer(), lineage, ports.membership(), loads, roster::dropAll);
-        UpstreamFollower follower =
-                new UpstreamFollower(env, diagnostics.stats(), dataset.keyspace(), writePath.aofBuffer(), memoryLimits.pressure(), clients, itsEngine, ports.membership(), ports.connector(), intake);
+        UpstreamLoads loads = new UpstreamLoads(
+                env,
+                dataset,
+                memoryLimits.use(),
+                lineage,
+                this::detachReaders,
+                ports.membership(),
+                ports.loads(),
+                ports.disk());
+        ReplicaSink intake = new ReplicaSink(
+                writePath.stream(), writePath.aofBuffer(), lineage, ports.membership(), loads, roster::dropAll);
+        UpstreamFollower follower = new UpstreamFollower(
+                env,
+                diagnostics.stats(),
+                dataset.keyspace(),
+                writePath.aofBuffer(),
+                memoryLimits.pressure(),
+                clients,
+                itsEngine,
+                ports.membership(),
+                ports.connector(),
+                intake);
         Failover failover = new Failover(env.clock(), env.log(), itsEngine, this, lineage, roster, follower);
         CycleProbes cycles = new CycleProbes(diagnostics.identity().runId(), roster, follower);
         connected = new Connected(
                 follower,
-                new ReplicationInfo(env.settings(), env.clock(), lineage, roster, follower, failover, this::producesStream),
+                new ReplicationInfo(
+                        env.settings(), env.clock(), lineage, roster, follower, failover, this::producesStream),
                 new SetReplication(env.clock(), writePath.stream(), lineage, roster, follower, this::becomeReplica),
                 failover,
                 cycles,

@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
-import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
 import io.redisreplicaset.datanode.engine.master.ReplicaSnapshots;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 
@@ -22,7 +21,8 @@ final class ReplicationCron {
     /// Trim rounds per tick. A backlog that grew for a slow replica is freed incrementally.
     private static final int TRIMS_PER_TICK = 10;
 
-    private final Environment env; private final ReplicationStream stream;
+    private final Environment env;
+    private final ReplicationStream stream;
     private final ReplicationControl replication;
     private final SetMembership membership;
     private final ReplicationLineage lineage;
@@ -33,13 +33,15 @@ final class ReplicationCron {
     private long lastPingNanos;
 
     ReplicationCron(
-            Environment env, ReplicationStream stream,
+            Environment env,
+            ReplicationStream stream,
             ReplicationControl replication,
             SetMembership membership,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             ReplicaSnapshots snapshots) {
-        this.env = env; this.stream = stream;
+        this.env = env;
+        this.stream = stream;
         this.replication = replication;
         this.membership = membership;
         this.lineage = lineage;

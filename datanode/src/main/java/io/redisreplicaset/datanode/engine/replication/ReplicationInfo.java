@@ -1,14 +1,12 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.replication.BacklogRange;
 import io.redisreplicaset.datanode.replication.ReplicationHistory;
@@ -25,7 +23,8 @@ import java.util.function.BooleanSupplier;
 final class ReplicationInfo {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final Settings settings; private final Clock clock;
+    private final Settings settings;
+    private final Clock clock;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final UpstreamFollower follower;
@@ -36,13 +35,15 @@ final class ReplicationInfo {
     /// @param isMaster false for any member other than the master, even one without an upstream, so that clients do not
     ///     mistake it for the master
     ReplicationInfo(
-            Settings settings, Clock clock,
+            Settings settings,
+            Clock clock,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower,
             Failover failover,
             BooleanSupplier isMaster) {
-        this.settings = settings; this.clock = clock;
+        this.settings = settings;
+        this.clock = clock;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;

@@ -1,11 +1,9 @@
 package io.redisreplicaset.datanode.engine.replication;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.master.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -13,6 +11,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.Upstream;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -25,7 +24,8 @@ final class SetReplication implements MemberReplication {
     private static final byte[] PUBLISH = Ascii.bytes("PUBLISH");
     private static final byte[] CHANNEL = Ascii.bytes(HistoryMarker.CHANNEL);
 
-    private final Clock clock; private final ReplicationStream stream;
+    private final Clock clock;
+    private final ReplicationStream stream;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final UpstreamFollower follower;
@@ -34,12 +34,14 @@ final class SetReplication implements MemberReplication {
 
     /// @param becomeReplica stops this node's master-only activities
     SetReplication(
-            Clock clock, ReplicationStream stream,
+            Clock clock,
+            ReplicationStream stream,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower,
             Runnable becomeReplica) {
-        this.clock = clock; this.stream = stream;
+        this.clock = clock;
+        this.stream = stream;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;

@@ -1,24 +1,22 @@
 package io.redisreplicaset.datanode.engine.shutdown;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.state.LoadProgress;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SignalOptions;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.port.ProcessControl;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotReload;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
 import java.util.List;
@@ -51,7 +49,10 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         GONE
     }
 
-    private final Environment env; private final DatasetState datasetState; private final LoadProgress loadProgress; private final WritePath writePath;
+    private final Environment env;
+    private final DatasetState datasetState;
+    private final LoadProgress loadProgress;
+    private final WritePath writePath;
     private final Snapshots snapshots;
     private final SnapshotDisk disk;
     private final SnapshotReload reload;
@@ -72,19 +73,26 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     /// @param isReplica for DEBUG RELOAD, which treats expired keys as a load at start does
     public Shutdown(
-            Environment env, DatasetState datasetState, LoadProgress loadProgress, WritePath writePath,
+            Environment env,
+            DatasetState datasetState,
+            LoadProgress loadProgress,
+            WritePath writePath,
             SnapshotLoads loads,
             Snapshots snapshots,
             SnapshotDisk disk,
             ShutdownParticipants participants,
             ProcessExit exit,
             BooleanSupplier isReplica) {
-        this.env = env; this.datasetState = datasetState; this.loadProgress = loadProgress; this.writePath = writePath;
+        this.env = env;
+        this.datasetState = datasetState;
+        this.loadProgress = loadProgress;
+        this.writePath = writePath;
         this.snapshots = snapshots;
         this.disk = disk;
         // A member keeps expired keys: a fenced or paused one could not replicate their deletion.
         this.reload = new SnapshotReload(
-                env, writePath.propagation(),
+                env,
+                writePath.propagation(),
                 loads,
                 snapshots,
                 disk,
@@ -385,8 +393,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     @Override
     public void reload(boolean saveFirst, boolean flush, boolean merge) {
-        if (participants.member().isMember()
-                && (!snapshots.hasData() || loadProgress.isUnderWay())) {
+        if (participants.member().isMember() && (!snapshots.hasData() || loadProgress.isUnderWay())) {
             throw ErrorReply.loading();
         }
         reload.reload(saveFirst, flush, merge);

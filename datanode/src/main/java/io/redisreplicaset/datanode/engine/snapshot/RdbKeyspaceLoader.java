@@ -1,11 +1,10 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Functions;
-
-import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
 import io.redisreplicaset.datanode.engine.state.RuntimeState;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.Database;
@@ -39,7 +38,8 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     /// memory.
     private static final int FREE_BYTES_PER_KEY = 64;
 
-    private final Environment env; private final Functions functions;
+    private final Environment env;
+    private final Functions functions;
     private final Keyspace target;
     private final FunctionLibraries libraries;
     private final SnapshotLoad.Mode mode;
@@ -68,13 +68,16 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private int frequency = ABSENT;
 
     RdbKeyspaceLoader(
-            Environment env, Functions functions, DatasetState datasetState,
+            Environment env,
+            Functions functions,
+            DatasetState datasetState,
             Keyspace target,
             FunctionLibraries libraries,
             SnapshotLoad.Mode mode,
             SnapshotLoad.Listener listener,
             LoadMemoryBudget budget) {
-        this.env = env; this.functions = functions;
+        this.env = env;
+        this.functions = functions;
         this.target = target;
         this.libraries = libraries;
         this.mode = mode;
@@ -84,7 +87,8 @@ final class RdbKeyspaceLoader implements RdbVisitor {
         target.access().now(nowMillis);
         this.database = target.database(0);
         this.strings = database.newStrings();
-        this.reader = new RdbReader(this, env.settings().isOn(Directives.RDB_CHECKSUM) && !datasetState.skipsChecksums());
+        this.reader =
+                new RdbReader(this, env.settings().isOn(Directives.RDB_CHECKSUM) && !datasetState.skipsChecksums());
     }
 
     RdbReader reader() {

@@ -1,11 +1,10 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
@@ -33,7 +32,8 @@ public final class RdbStartupLoader implements EventLoopTask {
         void loaded(RdbMetadata facts);
     }
 
-    private final Environment env; private final Dataset dataset;
+    private final Environment env;
+    private final Dataset dataset;
     private final SnapshotLoads loads;
     private final SnapshotDisk disk;
     private final ProcessExit exit;
@@ -47,8 +47,10 @@ public final class RdbStartupLoader implements EventLoopTask {
     /// @param atNanos when this load attempt is due
     private record Attempt(boolean dropsExpired, Listener listener, long atNanos) {}
 
-    public RdbStartupLoader(Environment env, Dataset dataset, SnapshotLoads loads, SnapshotDisk disk, ProcessExit exit) {
-        this.env = env; this.dataset = dataset;
+    public RdbStartupLoader(
+            Environment env, Dataset dataset, SnapshotLoads loads, SnapshotDisk disk, ProcessExit exit) {
+        this.env = env;
+        this.dataset = dataset;
         this.loads = loads;
         this.disk = disk;
         this.exit = exit;

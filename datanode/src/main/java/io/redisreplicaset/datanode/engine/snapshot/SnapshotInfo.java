@@ -1,11 +1,9 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
 import java.util.Locale;
 
 /// The `persistence` section of INFO, in Redis 7.0's order. There is no fork, so the copy-on-write fields report the
@@ -13,13 +11,23 @@ import java.util.Locale;
 final class SnapshotInfo {
     private static final double ALMOST_ALL_PERCENT = 99.99;
 
-    private final Clock clock; private final NodeStats stats; private final DatasetState datasetState;
+    private final Clock clock;
+    private final NodeStats stats;
+    private final DatasetState datasetState;
     private final SnapshotScheduler scheduler;
     private final SnapshotLoads loads;
     private final SnapshotStatus status;
 
-    SnapshotInfo(Clock clock, NodeStats stats, DatasetState datasetState, SnapshotScheduler scheduler, SnapshotLoads loads, SnapshotStatus status) {
-        this.clock = clock; this.stats = stats; this.datasetState = datasetState;
+    SnapshotInfo(
+            Clock clock,
+            NodeStats stats,
+            DatasetState datasetState,
+            SnapshotScheduler scheduler,
+            SnapshotLoads loads,
+            SnapshotStatus status) {
+        this.clock = clock;
+        this.stats = stats;
+        this.datasetState = datasetState;
         this.scheduler = scheduler;
         this.loads = loads;
         this.status = status;

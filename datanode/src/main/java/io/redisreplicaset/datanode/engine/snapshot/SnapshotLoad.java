@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.state.ClientState;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.limits.LoadMemoryBudget;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -83,7 +82,9 @@ public final class SnapshotLoad {
 
     private static final int ALMOST_ALL_PERCENT = 99;
 
-    private final Environment env; private final Dataset dataset; private final ClientState clientState;
+    private final Environment env;
+    private final Dataset dataset;
+    private final ClientState clientState;
     private final Settings settings;
     private final Mode mode;
     private final SnapshotBlocks blocks;
@@ -103,8 +104,18 @@ public final class SnapshotLoad {
     private long lastKeyNanos;
 
     /// @param onEnd called when the load succeeds or fails
-    SnapshotLoad(Environment env, Dataset dataset, MemoryUse memoryUse, ClientState clientState, Mode mode, SnapshotBlocks blocks, Listener listener, Consumer<SnapshotLoad> onEnd) {
-        this.env = env; this.dataset = dataset; this.clientState = clientState;
+    SnapshotLoad(
+            Environment env,
+            Dataset dataset,
+            MemoryUse memoryUse,
+            ClientState clientState,
+            Mode mode,
+            SnapshotBlocks blocks,
+            Listener listener,
+            Consumer<SnapshotLoad> onEnd) {
+        this.env = env;
+        this.dataset = dataset;
+        this.clientState = clientState;
         this.settings = env.settings();
         this.mode = mode;
         this.blocks = blocks;
@@ -114,7 +125,8 @@ public final class SnapshotLoad {
                 mode.isAside ? dataset.functions().blank() : dataset.functions().libraries();
         this.isClearing = !mode.isAside;
         this.budget = memoryUse.loadBudget();
-        this.filler = new RdbKeyspaceLoader(env, dataset.functions(), dataset.state(), target, libraries, mode, listener, budget);
+        this.filler = new RdbKeyspaceLoader(
+                env, dataset.functions(), dataset.state(), target, libraries, mode, listener, budget);
         this.reader = filler.reader();
         this.startedMillis = env.clock().unixMillis();
         if (!mode.isAside) {
@@ -314,11 +326,10 @@ public final class SnapshotLoad {
             throw new IllegalStateException("adopt() requires a completed load into a temporary keyspace");
         }
         for (Database before : dataset.keyspace().databases()) {
-            clientState.watches()
+            clientState
+                    .watches()
                     .replaced(
-                            before,
-                            target.database(before.index()),
-                            env.clock().unixMillis());
+                            before, target.database(before.index()), env.clock().unixMillis());
         }
         clientState.invalidations().allChanged();
         dataset.keyspace().adopt(target);

@@ -1,29 +1,35 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.state.ClientState;
 
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.state.ClientState;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the current RDB load (at startup or in a full sync) and the INFO statistics of the last one.
 public final class SnapshotLoads {
-    private final Environment env; private final Dataset dataset; private final MemoryUse memoryUse; private final ClientState clientState;
+    private final Environment env;
+    private final Dataset dataset;
+    private final MemoryUse memoryUse;
+    private final ClientState clientState;
     private @Nullable SnapshotLoad load;
     private long lastLoadedKeys;
     private long lastExpiredKeys;
     private boolean lastLackedMemory;
 
     public SnapshotLoads(Environment env, Dataset dataset, MemoryUse memoryUse, ClientState clientState) {
-        this.env = env; this.dataset = dataset; this.memoryUse = memoryUse; this.clientState = clientState;
+        this.env = env;
+        this.dataset = dataset;
+        this.memoryUse = memoryUse;
+        this.clientState = clientState;
     }
 
     /// Starts an RDB load, which the caller then advances. For a load in place, the caller must have emptied the
     /// keyspace.
     public SnapshotLoad load(SnapshotLoad.Mode mode, SnapshotBlocks blocks, SnapshotLoad.Listener listener) {
-        SnapshotLoad begun = new SnapshotLoad(env, dataset, memoryUse, clientState, mode, blocks, listener, this::loadEnded);
+        SnapshotLoad begun =
+                new SnapshotLoad(env, dataset, memoryUse, clientState, mode, blocks, listener, this::loadEnded);
         load = begun;
         return begun;
     }

@@ -1,10 +1,9 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -16,15 +15,22 @@ import java.util.function.BooleanSupplier;
 public final class SnapshotReload {
     private static final byte[] DEL = Ascii.bytes("DEL");
 
-    private final Environment env; private final Propagation propagation;
+    private final Environment env;
+    private final Propagation propagation;
     private final SnapshotLoads loads;
     private final Snapshots snapshots;
     private final SnapshotDisk disk;
     private final BooleanSupplier isReplica;
 
     public SnapshotReload(
-            Environment env, Propagation propagation, SnapshotLoads loads, Snapshots snapshots, SnapshotDisk disk, BooleanSupplier isReplica) {
-        this.env = env; this.propagation = propagation;
+            Environment env,
+            Propagation propagation,
+            SnapshotLoads loads,
+            Snapshots snapshots,
+            SnapshotDisk disk,
+            BooleanSupplier isReplica) {
+        this.env = env;
+        this.propagation = propagation;
         this.loads = loads;
         this.snapshots = snapshots;
         this.disk = disk;

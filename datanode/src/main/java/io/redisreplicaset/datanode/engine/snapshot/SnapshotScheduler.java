@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -79,7 +78,10 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
 
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final MemoryLimits memoryLimits;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final MemoryLimits memoryLimits;
     private final Memory memory;
     private final SnapshotDisk disk;
     private final SnapshotExecutor worker;
@@ -121,14 +123,31 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     /// @param mainThread runs tasks on the main thread and wakes the event loop
-    public SnapshotScheduler(Environment env, NodeStats stats, Dataset dataset, MemoryLimits memoryLimits, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread) {
+    public SnapshotScheduler(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            MemoryLimits memoryLimits,
+            SnapshotDisk disk,
+            SnapshotExecutor worker,
+            Executor mainThread) {
         this(env, stats, dataset, memoryLimits, disk, worker, mainThread, memoryLimits.use()::snapshotBudget);
     }
 
     /// @param budget supplies the copy-on-write limit, in bytes, for a snapshot that starts now
     SnapshotScheduler(
-            Environment env, NodeStats stats, Dataset dataset, MemoryLimits memoryLimits, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread, LongSupplier budget) {
-        this.env = env; this.stats = stats; this.dataset = dataset; this.memoryLimits = memoryLimits;
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            MemoryLimits memoryLimits,
+            SnapshotDisk disk,
+            SnapshotExecutor worker,
+            Executor mainThread,
+            LongSupplier budget) {
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.memoryLimits = memoryLimits;
         this.memory = dataset.keyspace().memory();
         this.disk = disk;
         this.worker = worker;
@@ -381,7 +400,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         double done = (double) present.job.keysWritten() / Math.max(1, present.keys);
         long allowance = schedule.allowance(present.heldBytes, budgetBytes, done, present.job.progress(), nowNanos);
         // Do not block writes for a snapshot that `rdb-key-save-delay` slows on purpose.
-        memoryLimits.writeThrottle()
+        memoryLimits
+                .writeThrottle()
                 .allowCopyOnWrite(keyDelayNanos() > 0 ? Long.MAX_VALUE : allowance, memory.isSnapshotRetry());
         SnapshotThrottle pace = SnapshotThrottle.of(present.heldBytes, budgetBytes);
         if (pace.isHurried()) {

@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.state.NodeIdentity;
-import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.state.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the results of RDB saves and decides when the next one is due.
@@ -18,7 +17,9 @@ final class SnapshotStatus {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
     private static final int NEVER = -1;
 
-    private final Settings settings; private final Clock clock; private final NodeStats stats;
+    private final Settings settings;
+    private final Clock clock;
+    private final NodeStats stats;
     private boolean lastFailed;
     private boolean lastEndedEarly;
     private String lastFailure = "";
@@ -30,7 +31,9 @@ final class SnapshotStatus {
     private long saves;
 
     SnapshotStatus(Settings settings, Clock clock, NodeStats stats, NodeIdentity identity) {
-        this.settings = settings; this.clock = clock; this.stats = stats;
+        this.settings = settings;
+        this.clock = clock;
+        this.stats = stats;
         this.lastGoodSeconds = identity.startedMillis() / 1000;
         this.lastGoodNanos = clock.nanos();
         this.lastTryNanos = lastGoodNanos - RETRY_NANOS;
@@ -108,8 +111,8 @@ final class SnapshotStatus {
     /// Whether a failed or aborted save is due for a retry. This ignores save point thresholds: writes may be rejected
     /// until a save succeeds, so they might never be reached.
     boolean mustRetry() {
-        boolean isWanted = lastEndedEarly
-                || (lastFailed && !settings.get(Directives.SAVE).isEmpty());
+        boolean isWanted =
+                lastEndedEarly || (lastFailed && !settings.get(Directives.SAVE).isEmpty());
         return isWanted && clock.nanos() - lastTryNanos > RETRY_NANOS;
     }
 

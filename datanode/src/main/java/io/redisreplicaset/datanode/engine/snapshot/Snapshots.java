@@ -1,18 +1,16 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
-import io.redisreplicaset.datanode.engine.state.DatasetState;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.SnapshotControl;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
+import io.redisreplicaset.datanode.engine.state.DatasetState;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// An unfinished save leaves the previous file in place. Only SAVE, a client's FLUSHALL and the save at shutdown block
 /// on the disk.
 public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSource, Saves, SnapshotScheduler.User {
-    private final Environment env; private final Diagnostics diagnostics; private final DatasetState datasetState; private final AofBuffer aofBuffer;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final DatasetState datasetState;
+    private final AofBuffer aofBuffer;
     private final SnapshotScheduler scheduler;
     private final RdbMetadataSource metadata;
     private final SnapshotStatus status;
@@ -55,8 +56,18 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave) {}
 
     /// @param metadata supplies the replication metadata for each RDB
-    public Snapshots(Environment env, Diagnostics diagnostics, DatasetState datasetState, AofBuffer aofBuffer, SnapshotScheduler scheduler, SnapshotLoads loads, RdbMetadataSource metadata) {
-        this.env = env; this.diagnostics = diagnostics; this.datasetState = datasetState; this.aofBuffer = aofBuffer;
+    public Snapshots(
+            Environment env,
+            Diagnostics diagnostics,
+            DatasetState datasetState,
+            AofBuffer aofBuffer,
+            SnapshotScheduler scheduler,
+            SnapshotLoads loads,
+            RdbMetadataSource metadata) {
+        this.env = env;
+        this.diagnostics = diagnostics;
+        this.datasetState = datasetState;
+        this.aofBuffer = aofBuffer;
         this.scheduler = scheduler;
         this.metadata = metadata;
         this.status = new SnapshotStatus(env.settings(), env.clock(), diagnostics.stats(), diagnostics.identity());
@@ -279,9 +290,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String lastError() {
-        return aofBuffer.writeError().isEmpty()
-                ? status.lastError()
-                : aofBuffer.writeError();
+        return aofBuffer.writeError().isEmpty() ? status.lastError() : aofBuffer.writeError();
     }
 
     @Override

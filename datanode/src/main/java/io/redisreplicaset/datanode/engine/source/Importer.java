@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.source.SourceAccess;
@@ -20,7 +19,12 @@ import java.util.Optional;
 public final class Importer implements EventLoopTask {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
-    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final WritePath writePath; private final MemoryPressure pressure; private final ClientRegistry clients;
+    private final Environment env;
+    private final NodeStats stats;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryPressure pressure;
+    private final ClientRegistry clients;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private Optional<SourceConfig> sourceConfig = Optional.empty();
@@ -36,8 +40,21 @@ public final class Importer implements EventLoopTask {
     ///     later one
     private record SourceConfig(SourceAccess access, UpstreamConnection.Connector connector, long epoch) {}
 
-    public Importer(Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryPressure pressure, ClientRegistry clients, SourcePorts ports, SourcePorts.Member member) {
-        this.env = env; this.stats = stats; this.dataset = dataset; this.writePath = writePath; this.pressure = pressure; this.clients = clients;
+    public Importer(
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryPressure pressure,
+            ClientRegistry clients,
+            SourcePorts ports,
+            SourcePorts.Member member) {
+        this.env = env;
+        this.stats = stats;
+        this.dataset = dataset;
+        this.writePath = writePath;
+        this.pressure = pressure;
+        this.clients = clients;
         this.ports = ports;
         this.member = member;
     }
@@ -80,7 +97,8 @@ public final class Importer implements EventLoopTask {
     void force() {
         unlink();
         member.applyEffects(member.side().cutOver());
-        outcome = "forced: writes not yet received from the source are missing, and the source was " + "not closed for writes";
+        outcome = "forced: writes not yet received from the source are missing, and the source was "
+                + "not closed for writes";
         env.log().warning("Cut over, " + outcome);
     }
 
@@ -117,8 +135,17 @@ public final class Importer implements EventLoopTask {
         sourceConfig = sourceConfig.filter(known -> known.epoch() == side.masterEpoch()
                 && side.stage().filter(SourceStage::needsSource).isPresent());
         if (session.isEmpty() && side.mayLink()) {
-            session = sourceConfig.map(
-                    known -> new SourceSession(env, stats, dataset, writePath, pressure, clients, ports, member, known.access(), known.connector()));
+            session = sourceConfig.map(known -> new SourceSession(
+                    env,
+                    stats,
+                    dataset,
+                    writePath,
+                    pressure,
+                    clients,
+                    ports,
+                    member,
+                    known.access(),
+                    known.connector()));
         }
         long before = writePath.stream().offset();
         session.ifPresent(present -> present.endOfIteration(nowNanos));

@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.state.Dataset;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.Outcome;
@@ -90,7 +89,8 @@ public final class SourceCommand {
         in.secret(ARGUMENT);
         // Read as bytes: with certificates, the argument exceeds the size limit for text arguments.
         String text = password.unseal(new String(in.bytes(ARGUMENT), StandardCharsets.US_ASCII))
-                .orElseThrow(() -> new ErrorReply("ERR the source's connection settings are not sealed with this node's internal " + "password"));
+                .orElseThrow(() -> new ErrorReply(
+                        "ERR the source's connection settings are not sealed with this node's internal " + "password"));
         try {
             importer.link(SourceAccess.parse(text));
         } catch (IllegalArgumentException invalid) {

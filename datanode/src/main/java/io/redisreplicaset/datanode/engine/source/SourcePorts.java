@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.source;
 
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.source.SourceAccess;

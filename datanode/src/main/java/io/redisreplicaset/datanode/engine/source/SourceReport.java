@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.resp.MapWriter;
 

@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
 
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.source.Cutover;
@@ -27,7 +26,8 @@ import java.util.Optional;
 final class SourceSession implements SourceControlConnection.Listener {
     private static final long POLL_PERIOD_NANOS = 1_000_000_000;
 
-    private final Environment env; private final WritePath writePath;
+    private final Environment env;
+    private final WritePath writePath;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
@@ -45,17 +45,33 @@ final class SourceSession implements SourceControlConnection.Listener {
     private boolean isOver;
 
     SourceSession(
-            Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryPressure pressure, ClientRegistry clients,
+            Environment env,
+            NodeStats stats,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryPressure pressure,
+            ClientRegistry clients,
             SourcePorts ports,
             SourcePorts.Member member,
             SourceAccess access,
             UpstreamConnection.Connector connector) {
-        this.env = env; this.writePath = writePath;
+        this.env = env;
+        this.writePath = writePath;
         this.ports = ports;
         this.member = member;
         this.access = access;
         this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
-        this.follower = new UpstreamFollower(env, stats, dataset.keyspace(), writePath.aofBuffer(), pressure, clients, ports.engine(), member.history(), connector, sink);
+        this.follower = new UpstreamFollower(
+                env,
+                stats,
+                dataset.keyspace(),
+                writePath.aofBuffer(),
+                pressure,
+                clients,
+                ports.engine(),
+                member.history(),
+                connector,
+                sink);
         this.control = new SourceControlConnection(env.clock(), access, connector, this);
         this.lag = new SourceLag(env.clock().nanos());
         ports.publishLink().accept(Optional.of(follower));

@@ -1,19 +1,18 @@
 package io.redisreplicaset.datanode.engine.source;
-import io.redisreplicaset.datanode.replication.ReplicationStream;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
-import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.replica.FullSyncListener;
 import io.redisreplicaset.datanode.engine.replica.ReplicationSink;
 import io.redisreplicaset.datanode.engine.replica.UpstreamLoad;
+import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
+import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.membership.SourceSide;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import io.redisreplicaset.datanode.source.FullSyncPolicy;
@@ -29,7 +28,9 @@ import java.util.function.Supplier;
 /// loaded into a temporary keyspace and swapped in. The master then continues under a new replication ID at a higher
 /// offset, so its replicas do a full sync too, and those that have finished it win an election.
 final class SourceSink implements ReplicationSink {
-    private final NodeLog log; private final Dataset dataset; private final ReplicationStream stream;
+    private final NodeLog log;
+    private final Dataset dataset;
+    private final ReplicationStream stream;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
@@ -45,12 +46,16 @@ final class SourceSink implements ReplicationSink {
 
     /// @param info supplies the source's latest INFO reply
     SourceSink(
-            NodeLog log, Dataset dataset, ReplicationStream stream,
+            NodeLog log,
+            Dataset dataset,
+            ReplicationStream stream,
             SourcePorts ports,
             SourcePorts.Member member,
             SourceAccess access,
             Supplier<Optional<SourceInfo>> info) {
-        this.log = log; this.dataset = dataset; this.stream = stream;
+        this.log = log;
+        this.dataset = dataset;
+        this.stream = stream;
         this.ports = ports;
         this.member = member;
         this.access = access;
@@ -120,10 +125,11 @@ final class SourceSink implements ReplicationSink {
             refusal = Optional.of(new Refusal("the source refuses PSYNC, as many managed services do", false));
         } else if (id.get().equals(ports.lineage().history().id())) {
             refusal = Optional.of(new Refusal("the source is this set itself, or a replica of it", false));
-        } else if (!FullSyncPolicy.allows(held, dataset.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
+        } else if (!FullSyncPolicy.allows(
+                held, dataset.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
             refusal = Optional.of(new Refusal(
-                    "the source may be missing writes that this set holds: it offers " + new SourcePosition(id.get(), offset)
-                            + ", and the set holds " + held.orElseThrow(),
+                    "the source may be missing writes that this set holds: it offers "
+                            + new SourcePosition(id.get(), offset) + ", and the set holds " + held.orElseThrow(),
                     true));
         }
         return refusal.map(Refusal::why);
@@ -164,7 +170,8 @@ final class SourceSink implements ReplicationSink {
         public void failed() {
             boolean isGivenUp = isCurrent() && member.side().position().isEmpty();
             if (isGivenUp && ports.loads().lastLackedMemory() && dataset.holdsData()) {
-                log.warning("Not enough memory for both the full sync and the data that it replaces: dropping" + " the old data first");
+                log.warning("Not enough memory for both the full sync and the data that it replaces: dropping"
+                        + " the old data first");
                 ports.stopReaders().run();
                 dataset.dropData();
                 ports.lineage().renew();

@@ -11,34 +11,60 @@ package io.redisreplicaset.datanode.engine.state;
 /// | [#memberDataDiscarded] | replies -LOADING | [#fullSyncCompleted] or [#memberPromoted] |
 /// | [#standaloneDataDiscarded] | serves, but keeps its files | [#fullSyncCompleted] or [#allowOverwritingFiles] |
 public final class DatasetState {
-private boolean isLoading; private boolean awaitsFullSync; private boolean isOnlyOnDisk; private boolean skipsChecksums;
+    private boolean isLoading;
+    private boolean awaitsFullSync;
+    private boolean isOnlyOnDisk;
+    private boolean skipsChecksums;
 
-public void beginLoading() { isLoading = true; }
+    public void beginLoading() {
+        isLoading = true;
+    }
 
-public void endLoading() { isLoading = false; }
+    public void endLoading() {
+        isLoading = false;
+    }
 
-public void memberDataDiscarded() { awaitsFullSync = true; }
+    public void memberDataDiscarded() {
+        awaitsFullSync = true;
+    }
 
-public void standaloneDataDiscarded() { isOnlyOnDisk = true; }
+    public void standaloneDataDiscarded() {
+        isOnlyOnDisk = true;
+    }
 
-public void fullSyncCompleted() { awaitsFullSync = false; isOnlyOnDisk = false; }
+    public void fullSyncCompleted() {
+        awaitsFullSync = false;
+        isOnlyOnDisk = false;
+    }
 
-public void memberPromoted() { awaitsFullSync = false; }
+    public void memberPromoted() {
+        awaitsFullSync = false;
+    }
 
-/// Called when a client declares the data in memory valid: by REPLICAOF NO ONE, FLUSHALL, BGREWRITEAOF, or a
-/// write that must reach the AOF.
-public void allowOverwritingFiles() { isOnlyOnDisk = false; }
+    /// Called when a client declares the data in memory valid: by REPLICAOF NO ONE, FLUSHALL, BGREWRITEAOF, or a
+    /// write that must reach the AOF.
+    public void allowOverwritingFiles() {
+        isOnlyOnDisk = false;
+    }
 
-/// Whether an RDB or AOF is being loaded, or a full sync must finish before the data may be read or saved.
-public boolean isLoading() { return isLoading || awaitsFullSync; }
+    /// Whether an RDB or AOF is being loaded, or a full sync must finish before the data may be read or saved.
+    public boolean isLoading() {
+        return isLoading || awaitsFullSync;
+    }
 
-/// Whether a failed full sync left a standalone replica empty, so that only its files have the data. They are
-/// then not overwritten automatically or at shutdown.
-public boolean isOnlyOnDisk() { return isOnlyOnDisk; }
+    /// Whether a failed full sync left a standalone replica empty, so that only its files have the data. They are
+    /// then not overwritten automatically or at shutdown.
+    public boolean isOnlyOnDisk() {
+        return isOnlyOnDisk;
+    }
 
-/// Whether loads ignore RDB checksum errors, so that tests can exercise the deeper validation.
-public boolean skipsChecksums() { return skipsChecksums; }
+    /// Whether loads ignore RDB checksum errors, so that tests can exercise the deeper validation.
+    public boolean skipsChecksums() {
+        return skipsChecksums;
+    }
 
-/// Implements `DEBUG SET-SKIP-CHECKSUM-VALIDATION`.
-public void skipChecksums(boolean skips) { skipsChecksums = skips; }
+    /// Implements `DEBUG SET-SKIP-CHECKSUM-VALIDATION`.
+    public void skipChecksums(boolean skips) {
+        skipsChecksums = skips;
+    }
 }

@@ -1,9 +1,15 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
-import io.redisreplicaset.datanode.command.stats.NodeStats;
+
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.SlowLog;
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 
 /// The counters, logs and timers that INFO, SLOWLOG, LATENCY and the metrics report.
-public record Diagnostics(NodeStats stats, SlowLog slowLog, LatencyMonitor latency, BusyClock busy, RuntimeChanges runtimeChanges, NodeIdentity identity) {
-}
+public record Diagnostics(
+        NodeStats stats,
+        SlowLog slowLog,
+        LatencyMonitor latency,
+        BusyClock busy,
+        RuntimeChanges runtimeChanges,
+        NodeIdentity identity) {}

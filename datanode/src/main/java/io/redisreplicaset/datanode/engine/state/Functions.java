@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
 
 import io.redisreplicaset.datanode.command.FunctionControl;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
+import io.redisreplicaset.datanode.engine.limits.ScriptHeap;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.engine.port.Clock;
-import io.redisreplicaset.datanode.engine.propagation.Propagation;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
-import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.RuntimeStateControl;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.RuntimeState.EventsOverride;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.script.ScriptSources;
@@ -32,7 +32,10 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// new script for every call.
     private static final long EVAL_WINDOW_NANOS = 60_000_000_000L;
 
-    private final Settings settings; private final Clock clock; private final Propagation propagation; private final KeyspaceEvents keyspaceEvents;
+    private final Settings settings;
+    private final Clock clock;
+    private final Propagation propagation;
+    private final KeyspaceEvents keyspaceEvents;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -47,8 +50,12 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private long evalWindowNanos;
     private int evalWindowBytes;
 
-    public RuntimeStateReplicator(Settings settings, Clock clock, Propagation propagation, KeyspaceEvents keyspaceEvents) {
-        this.settings = settings; this.clock = clock; this.propagation = propagation; this.keyspaceEvents = keyspaceEvents;
+    public RuntimeStateReplicator(
+            Settings settings, Clock clock, Propagation propagation, KeyspaceEvents keyspaceEvents) {
+        this.settings = settings;
+        this.clock = clock;
+        this.propagation = propagation;
+        this.keyspaceEvents = keyspaceEvents;
     }
 
     /// Called once on a replica set member, before it loads its data.

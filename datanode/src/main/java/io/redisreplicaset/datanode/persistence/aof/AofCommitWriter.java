@@ -38,8 +38,8 @@ public final class AofCommitWriter {
                 || !before.marker().equals(commitRecord.marker())) {
             all.add(ByteBuffer.wrap(opening(commitRecord)));
         }
-        byte[] recordPrefix = Ascii.bytes(
-                AofCommitRecord.AT + commitRecord.offset() + " " + commitRecord.database() + (commitRecord.holdsAllAcks() ? " 1 " : " 0 "));
+        byte[] recordPrefix = Ascii.bytes(AofCommitRecord.AT + commitRecord.offset() + " " + commitRecord.database()
+                + (commitRecord.holdsAllAcks() ? " 1 " : " 0 "));
         long headerOffset = offset + (all.isEmpty() ? 0 : all.getFirst().limit());
         all.add(ByteBuffer.wrap(
                 header(commands, recordPrefix.length + SUM_BYTES, syncedOffset).lineAt(headerOffset)));

@@ -182,7 +182,8 @@ public final class AofDirectory {
     }
 
     /// @throws IOException if the append failed; it may be retried, except after an [UncertainDiskException]
-    public void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs) throws IOException {
+    public void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs)
+            throws IOException {
         AofIncrement open = Objects.requireNonNull(increment);
         long others = bytes - open.length();
         open.append(commands, commitRecord, syncs);

@@ -33,7 +33,8 @@ final class AofIncrement {
     void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs) throws IOException {
         try {
             truncateIfTorn();
-            long end = write(AofCommitWriter.wrapCommands(lastCommitRecord, commands, commitRecord, length, syncedLength));
+            long end =
+                    write(AofCommitWriter.wrapCommands(lastCommitRecord, commands, commitRecord, length, syncedLength));
             if (syncs) {
                 sync();
                 syncedLength = end;

@@ -249,8 +249,8 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         while (open != null && into.readableBytes() < count) {
             int read = into.writeBytes(open, from + into.readableBytes(), count - into.readableBytes());
             if (read < 0) {
-                throw new IOException("the snapshot for replicas ends at " + (from + into.readableBytes()) + ", expected "
-                        + length + " bytes");
+                throw new IOException("the snapshot for replicas ends at " + (from + into.readableBytes())
+                        + ", expected " + length + " bytes");
             }
         }
     }

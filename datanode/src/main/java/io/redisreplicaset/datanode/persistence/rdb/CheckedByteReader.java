@@ -24,7 +24,8 @@ final class CheckedByteReader {
     }
 
     RdbFormatException corrupt(String wanted, String got) {
-        return new RdbFormatException(endOffset, wanted + " at byte " + (at - start) + " of a compactly encoded value", got);
+        return new RdbFormatException(
+                endOffset, wanted + " at byte " + (at - start) + " of a compactly encoded value", got);
     }
 
     /// How many bytes were read.

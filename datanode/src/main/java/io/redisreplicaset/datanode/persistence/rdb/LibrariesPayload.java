@@ -56,8 +56,7 @@ public final class LibrariesPayload {
         LibraryRecord record = new LibraryRecord(sink);
         while (in.offset() < end) {
             if (!in.read(Token.BYTE) || in.number() != RdbOpcode.LIBRARY) {
-                throw new RdbFormatException(
-                        in.offset() - 1, "a function library", RdbInput.hex((int) in.number()));
+                throw new RdbFormatException(in.offset() - 1, "a function library", RdbInput.hex((int) in.number()));
             }
             Token wanted = record.begin();
             while (wanted != Token.END) {

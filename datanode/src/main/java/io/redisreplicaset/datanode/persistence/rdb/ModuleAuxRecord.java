@@ -73,8 +73,7 @@ final class ModuleAuxRecord implements RdbRecord {
         if (kind == VALUE_STRING) {
             return Token.STRING;
         }
-        throw new RdbFormatException(
-                in.offset() - 1, "a module value type from 0 to 5", Long.toUnsignedString(kind));
+        throw new RdbFormatException(in.offset() - 1, "a module value type from 0 to 5", Long.toUnsignedString(kind));
     }
 
     static String nameOf(long moduleId) {

@@ -35,7 +35,10 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
 
     @Override
     public void group(byte[] name, StreamId last, boolean isCounted, long read) throws RdbFormatException {
-        require(filler.group(name, last, isCounted, read), "unique and complete consumer groups", "a duplicate or incomplete one");
+        require(
+                filler.group(name, last, isCounted, read),
+                "unique and complete consumer groups",
+                "a duplicate or incomplete one");
     }
 
     @Override

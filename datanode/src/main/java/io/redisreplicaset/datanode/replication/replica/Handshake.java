@@ -19,15 +19,14 @@ final class Handshake {
         record Failed(String why) implements Step {}
     }
 
-    static final Step.Failed CYCLE =
-            new Step.Failed("MASTER replicates from this node, directly or indirectly: " + "refusing a replication cycle");
+    static final Step.Failed CYCLE = new Step.Failed(
+            "MASTER replicates from this node, directly or indirectly: " + "refusing a replication cycle");
 
     /// The latest Valkey version that changed the RDB format and whose format this server reads.
     private static final String VALKEY_RELEASE = "9.0.0";
 
     private final LinkActions actions;
-    private HandshakeParameters parameters =
-            new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of());
+    private HandshakeParameters parameters = new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of());
     private PsyncRequest wanted = new PsyncRequest.Full();
     private LinkEvent.RequesterRole requesterRole = LinkEvent.RequesterRole.REPLICA;
     private boolean isLoggedIn;
@@ -122,7 +121,8 @@ final class Handshake {
 
     private Step loginAnswered(String text) {
         if (text.startsWith("-") && parameters.holdsHistoryOfSet()) {
-            return new Step.Failed("MASTER rejected the internal login, and this node may replicate only from its " + "own set: " + text);
+            return new Step.Failed("MASTER rejected the internal login, and this node may replicate only from its "
+                    + "own set: " + text);
         }
         if (text.startsWith("-")) {
             actions.log("MASTER rejected the internal login, treating it as a standalone server: " + text);
@@ -130,7 +130,8 @@ final class Handshake {
         }
         Optional<LinkCommand> proof = parameters.proof(text.startsWith("+") ? text.substring(1) : text);
         if (proof.isEmpty()) {
-            return new Step.Failed("MASTER failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
+            return new Step.Failed(
+                    "MASTER failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
         }
         isLoggedIn = true;
         actions.add(new LinkAction.Send(parameters.toMember(proof.get())));

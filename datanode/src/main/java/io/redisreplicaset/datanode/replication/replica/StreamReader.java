@@ -183,7 +183,8 @@ public final class StreamReader {
                 return -1;
             }
             if (parser.request().hasOffHeap()) {
-                boolean shouldContinue = whole == reportedTo || reportApplied(applier, buffer, reportedTo, whole - reportedTo);
+                boolean shouldContinue =
+                        whole == reportedTo || reportApplied(applier, buffer, reportedTo, whole - reportedTo);
                 setAside.append(buffer, whole, start - whole);
                 if (!shouldContinue || !passOffHeapRequest(applier, after)) {
                     reset();
@@ -198,8 +199,11 @@ public final class StreamReader {
                 whole = runEnd;
             }
             if (after == After.COMPLETE_REPORT_NOW || after == After.OUT_OF_BAND) {
-                boolean shouldContinue = start == reportedTo || reportApplied(applier, buffer, reportedTo, start - reportedTo);
-                if (!shouldContinue || (after == After.COMPLETE_REPORT_NOW && !applier.appliedAlone(buffer, start, whole - start))) {
+                boolean shouldContinue =
+                        start == reportedTo || reportApplied(applier, buffer, reportedTo, start - reportedTo);
+                if (!shouldContinue
+                        || (after == After.COMPLETE_REPORT_NOW
+                                && !applier.appliedAlone(buffer, start, whole - start))) {
                     reset();
                     return -1;
                 }

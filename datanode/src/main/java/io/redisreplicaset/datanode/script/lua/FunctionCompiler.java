@@ -127,7 +127,10 @@ final class FunctionCompiler {
         }
         List<int[]> places = new ArrayList<>();
         for (Expression target : targets) {
-            places.add(target instanceof Suffixed element ? expressions.calls().targetOperands(element, true) : new int[0]);
+            places.add(
+                    target instanceof Suffixed element
+                            ? expressions.calls().targetOperands(element, true)
+                            : new int[0]);
         }
         int first = out.free();
         expressions.calls().values(assignment.values(), targets.size(), assignment.line());

@@ -63,7 +63,8 @@ public record Prototype(
                 (nul < 0 ? chunk : chunk.substring(0, nul)).lines().findFirst().orElse("");
         int maxLength = max - " [string \"...\"] ".length() - 1;
         boolean isUntruncated = first.length() == (nul < 0 ? chunk.length() : nul) && first.length() <= maxLength;
-        return "[string \"" + first.substring(0, Math.min(first.length(), maxLength)) + (isUntruncated ? "" : "...") + "\"]";
+        return "[string \"" + first.substring(0, Math.min(first.length(), maxLength)) + (isUntruncated ? "" : "...")
+                + "\"]";
     }
 
     int line(int at) {

@@ -1,28 +1,27 @@
 package io.redisreplicaset.datanode.server.admin;
-import io.redisreplicaset.datanode.server.member.Membership;
-import io.redisreplicaset.datanode.server.process.LogWriter;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.engine.state.Dataset;
-import io.redisreplicaset.datanode.engine.limits.MemoryUse;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
-import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.state.Diagnostics;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.port.BusyLimits;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.member.Activity;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
-import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.port.BusyLimits;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.propagation.WritePath;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.state.Dataset;
+import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.server.member.Membership;
+import io.redisreplicaset.datanode.server.process.LogWriter;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +35,12 @@ public final class Admin implements EventLoopTask {
 
     private static final long SCRIPT_VIEW_NANOS = 100_000_000;
 
-    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientRegistry clients;
+    private final Environment env;
+    private final Diagnostics diagnostics;
+    private final Dataset dataset;
+    private final WritePath writePath;
+    private final MemoryUse memoryUse;
+    private final ClientRegistry clients;
     private final MainEventLoop loop;
     private final Replication replication;
     private final Optional<Membership> membership;
@@ -60,8 +64,22 @@ public final class Admin implements EventLoopTask {
         }
     }
 
-    public Admin(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryUse memoryUse, ClientRegistry clients, MainEventLoop loop, Replication replication, Optional<Membership> membership) {
-        this.env = env; this.diagnostics = diagnostics; this.dataset = dataset; this.writePath = writePath; this.memoryUse = memoryUse; this.clients = clients;
+    public Admin(
+            Environment env,
+            Diagnostics diagnostics,
+            Dataset dataset,
+            WritePath writePath,
+            MemoryUse memoryUse,
+            ClientRegistry clients,
+            MainEventLoop loop,
+            Replication replication,
+            Optional<Membership> membership) {
+        this.env = env;
+        this.diagnostics = diagnostics;
+        this.dataset = dataset;
+        this.writePath = writePath;
+        this.memoryUse = memoryUse;
+        this.clients = clients;
         this.loop = loop;
         this.replication = replication;
         this.membership = membership;
@@ -150,7 +168,8 @@ public final class Admin implements EventLoopTask {
                 traffic(replicas),
                 replication(replicas),
                 source(),
-                new NodeView.Delays(replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
+                new NodeView.Delays(
+                        replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
                 diagnostics.identity().certificates());
     }
 
@@ -172,7 +191,8 @@ public final class Admin implements EventLoopTask {
 
     private NodeView.Keys keys() {
         NodeStats stats = diagnostics.stats();
-        return new NodeView.Keys(dataset.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
+        return new NodeView.Keys(
+                dataset.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
     }
 
     private NodeView.Memory memory() {

@@ -7,8 +7,8 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.member.Activity;
+import io.redisreplicaset.datanode.engine.port.Certificates;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -70,12 +70,17 @@ final class NodeMetrics {
         service.gauge("rrs.node.ready", "1 if the data node is ready for clients.", now -> oneIf(now.isReady()));
         service.gauge("rrs.node.master", "1 on a master.", now -> oneIf(now.isMaster()));
         service.gauge(
-                "rrs.node.writes.open", "1 if the data node accepts writes from clients.", now -> oneIf(now.writesAreOpen()));
+                "rrs.node.writes.open",
+                "1 if the data node accepts writes from clients.",
+                now -> oneIf(now.writesAreOpen()));
         service.gauge("rrs.node.loading", "1 while the data set is loading.", now -> oneIf(now.isLoading()));
     }
 
     private static void describeMember(Group<NodeView.Member> member) {
-        member.gauge("rrs.node.epoch", "Election epoch in which the data node is master or replica.", NodeView.Member::epoch);
+        member.gauge(
+                "rrs.node.epoch",
+                "Election epoch in which the data node is master or replica.",
+                NodeView.Member::epoch);
         member.gauge(
                 "rrs.node.promised.epoch", "Highest epoch that the node has promised.", NodeView.Member::promisedEpoch);
         member.gauge(
@@ -92,7 +97,10 @@ final class NodeMetrics {
     }
 
     private static void describeMemory(Group<NodeView.Memory> memory) {
-        memory.gauge("rrs.node.memory.used.bytes", "Memory usage that counts towards maxmemory.", NodeView.Memory::usedBytes);
+        memory.gauge(
+                "rrs.node.memory.used.bytes",
+                "Memory usage that counts towards maxmemory.",
+                NodeView.Memory::usedBytes);
         memory.gauge("rrs.node.memory.max.bytes", "The effective maxmemory.", NodeView.Memory::maxBytes);
         memory.gauge(
                 "rrs.node.memory.evicts", "1 if maxmemory-policy allows evicting any key.", now -> oneIf(now.evicts()));

@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode.server.files;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
@@ -11,7 +9,8 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +24,9 @@ public final class AclStartupLoader {
     /// @param lines the `user` directives of `redis.conf`
     /// @param directory the base directory for a relative `aclfile`
     /// @throws ConfigException users are defined in both files, or can't be read
-    public static void apply(Settings settings, NodeLog log, AccessControl access, List<ConfigText.Line> lines, Path directory) throws ConfigException {
+    public static void apply(
+            Settings settings, NodeLog log, AccessControl access, List<ConfigText.Line> lines, Path directory)
+            throws ConfigException {
         String file = settings.get(Directives.ACL_FILE);
         if (!file.isEmpty() && !lines.isEmpty()) {
             throw new ConfigException(lines.getFirst().redactedLocation()
@@ -69,15 +70,14 @@ public final class AclStartupLoader {
         Users users = access.users();
         for (User user : users.all()) {
             if (!user.rules().isOn()) {
-                log
-                        .notice("The user '" + RuleText.forDisplay(user.name())
-                                + "' is disabled (there is no 'on' among its rules). Make sure that this is intended");
+                log.notice("The user '" + RuleText.forDisplay(user.name())
+                        + "' is disabled (there is no 'on' among its rules). Make sure that this is intended");
             }
         }
         if (!settings.get(Directives.REQUIRE_PASS).isEmpty()
                 && users.defaultUser().rules().needsNoPassword()) {
-            log
-                    .warning("requirepass has no effect: the ACL rules let the user 'default' log in without a" + " password");
+            log.warning(
+                    "requirepass has no effect: the ACL rules let the user 'default' log in without a" + " password");
         }
     }
 }

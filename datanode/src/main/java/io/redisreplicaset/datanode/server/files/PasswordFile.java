@@ -43,7 +43,9 @@ public final class PasswordFile {
         String directive = Directives.REPLICASET_PASSWORD_FILE.name();
         String path = settings.get(Directives.REPLICASET_PASSWORD_FILE);
         if (path.isEmpty()) {
-            throw new ConfigException(directive + ": required with replicaset-id. Set it to a file with the password that the " + "coordinator and peers log in with");
+            throw new ConfigException(
+                    directive + ": required with replicaset-id. Set it to a file with the password that the "
+                            + "coordinator and peers log in with");
         }
         return new InternalPassword(read(directive, path), new SecureRandom());
     }

@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.server.member;
-import io.redisreplicaset.datanode.server.files.PasswordFile;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
@@ -16,6 +15,7 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.persistence.disk.DiskThread;
+import io.redisreplicaset.datanode.server.files.PasswordFile;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.client.MasterPort;
 import io.redisreplicaset.datanode.transport.link.PeerLinks;
@@ -54,8 +54,8 @@ public record Membership(
             return Optional.empty();
         }
         if (!settings.get(Directives.REPLICA_OF).isNone()) {
-            throw new ConfigException(
-                    "replicaof: not allowed with replicaset-id, because the coordinator assigns each " + "member's upstream");
+            throw new ConfigException("replicaof: not allowed with replicaset-id, because the coordinator assigns each "
+                    + "member's upstream");
         }
         requireOwnSentinelPort(settings);
         MembershipConfig config;
@@ -67,7 +67,10 @@ public record Membership(
         applyDurability(settings);
         InternalPassword password = PasswordFile.internalPassword(settings);
         MetaFile disk = MetaFile.lock(directory);
-        disk.damage().ifPresent(what -> core.env().log().warning("One of the two copies in node.meta is corrupt; using the other: " + what));
+        disk.damage()
+                .ifPresent(what -> core.env()
+                        .log()
+                        .warning("One of the two copies in node.meta is corrupt; using the other: " + what));
         ReplicaSetMember member = new ReplicaSetMember(core, config, password);
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
@@ -89,7 +92,8 @@ public record Membership(
         if (port != 0
                 && (port == settings.whole(Directives.PORT)
                         || port == settings.whole(Directives.REPLICASET_MASTER_PORT))) {
-            throw new ConfigException("replicaset-sentinel-port: must differ from port and replicaset-master-port, got " + port);
+            throw new ConfigException(
+                    "replicaset-sentinel-port: must differ from port and replicaset-master-port, got " + port);
         }
     }
 

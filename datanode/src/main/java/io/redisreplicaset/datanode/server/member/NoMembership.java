@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.server.member;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import java.util.Optional;
 

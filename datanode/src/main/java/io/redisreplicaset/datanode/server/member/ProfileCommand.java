@@ -1,23 +1,22 @@
 package io.redisreplicaset.datanode.server.member;
-import io.redisreplicaset.datanode.server.process.SystemMemory;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
-import io.redisreplicaset.datanode.command.AccessControl;
-import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.family.acl.ProfileUsers;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Profile;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.state.RuntimeStateReplicator;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.server.process.SystemMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +27,10 @@ import java.util.stream.Stream;
 /// passwords from the operator) is applied atomically, and only if the node could also start with it.
 public final class ProfileCommand implements MembershipControl {
     private final MembershipControl member;
-    private final NodeLog log; private final RuntimeChanges runtimeChanges; private final RuntimeStateReplicator runtimeState; private final AccessControl access;
+    private final NodeLog log;
+    private final RuntimeChanges runtimeChanges;
+    private final RuntimeStateReplicator runtimeState;
+    private final AccessControl access;
     private final ProfileFiles files;
     private Profile active;
 
@@ -36,9 +38,19 @@ public final class ProfileCommand implements MembershipControl {
     private Profile persisted;
 
     /// Applies the operator-provided users and passwords that were read at startup, before any client can connect.
-    public ProfileCommand(MembershipControl member, NodeLog log, RuntimeChanges runtimeChanges, RuntimeStateReplicator runtimeState, AccessControl access, ProfileFiles files) throws ConfigException {
+    public ProfileCommand(
+            MembershipControl member,
+            NodeLog log,
+            RuntimeChanges runtimeChanges,
+            RuntimeStateReplicator runtimeState,
+            AccessControl access,
+            ProfileFiles files)
+            throws ConfigException {
         this.member = member;
-        this.log = log; this.runtimeChanges = runtimeChanges; this.runtimeState = runtimeState; this.access = access;
+        this.log = log;
+        this.runtimeChanges = runtimeChanges;
+        this.runtimeState = runtimeState;
+        this.access = access;
         this.files = files;
         active = files.first();
         persisted = active;
@@ -99,8 +111,7 @@ public final class ProfileCommand implements MembershipControl {
         } catch (ConfigException refused) {
             throw new ErrorReply("BADPROFILE " + refused.getMessage());
         } catch (IOException failed) {
-            throw new ErrorReply(
-                    "ERR the profile was applied, but can't be saved to disk: " + PlainReason.of(failed));
+            throw new ErrorReply("ERR the profile was applied, but can't be saved to disk: " + PlainReason.of(failed));
         }
     }
 

@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.server.sentinel;
-import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
-import io.redisreplicaset.datanode.engine.port.NodeLog;
-import io.redisreplicaset.datanode.command.AccessControl;
 
+import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.config.ConfigRewriter;
 import io.redisreplicaset.datanode.config.ConfigText;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.sentinel.SentinelDisk;
 import io.redisreplicaset.datanode.sentinel.SentinelFile;
+import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -19,7 +18,8 @@ import java.util.Optional;
 
 /// The `sentinel.conf` on disk.
 final class SentinelConf implements SentinelDisk {
-    private final NodeLog log; private final AccessControl access;
+    private final NodeLog log;
+    private final AccessControl access;
     private final ConfigOnDisk file;
     private final Path directory;
     private List<String> lastWritten = List.of();
@@ -27,7 +27,8 @@ final class SentinelConf implements SentinelDisk {
 
     /// @param directory the base directory for relative script paths
     SentinelConf(NodeLog log, AccessControl access, ConfigOnDisk file, Path directory) {
-        this.log = log; this.access = access;
+        this.log = log;
+        this.access = access;
         this.file = file;
         this.directory = directory;
     }
@@ -35,8 +36,7 @@ final class SentinelConf implements SentinelDisk {
     @Override
     public boolean save(List<List<String>> lines) {
         try {
-            List<String> text = ConfigRewriter.withUsers(
-                    SentinelFile.rewrite(read(), lines), access.linesForConfig());
+            List<String> text = ConfigRewriter.withUsers(SentinelFile.rewrite(read(), lines), access.linesForConfig());
             file.write(text);
             lastWritten = text;
             if (isFailing) {
@@ -45,9 +45,8 @@ final class SentinelConf implements SentinelDisk {
             isFailing = false;
         } catch (IOException failed) {
             if (!isFailing) {
-                log
-                        .warning("Can't save the config file; this Sentinel will not vote until it can: "
-                                + PlainReason.of(failed));
+                log.warning("Can't save the config file; this Sentinel will not vote until it can: "
+                        + PlainReason.of(failed));
             }
             isFailing = true;
         }

@@ -1,24 +1,23 @@
 package io.redisreplicaset.datanode.server.sentinel;
-import io.redisreplicaset.datanode.server.member.Membership;
-import io.redisreplicaset.datanode.command.client.ClientRegistry;
 
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.client.Connection;
-import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.SidePort;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.family.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.member.Activity;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.sentinel.Address;
 import io.redisreplicaset.datanode.sentinel.SentinelEffect;
 import io.redisreplicaset.datanode.sentinel.SentinelEmulation;
+import io.redisreplicaset.datanode.server.member.Membership;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -42,7 +41,8 @@ public final class SentinelPort implements EventLoopTask {
         OVER_NETWORK
     }
 
-    private final Settings settings; private final ClientRegistry clientRegistry;
+    private final Settings settings;
+    private final ClientRegistry clientRegistry;
     private final Membership membership;
     private final int nodePort;
     private final String portSuffix;
@@ -56,7 +56,8 @@ public final class SentinelPort implements EventLoopTask {
     private boolean isRefreshPending;
 
     public SentinelPort(Settings settings, ClientRegistry clientRegistry, Membership membership) {
-        this.settings = settings; this.clientRegistry = clientRegistry;
+        this.settings = settings;
+        this.clientRegistry = clientRegistry;
         this.membership = membership;
         int port = (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT);
         nodePort = (int) settings.whole(Directives.PORT);
@@ -69,7 +70,9 @@ public final class SentinelPort implements EventLoopTask {
                 new PubSub(clientRegistry.queryBufferBudget()));
     }
 
-public SidePort sidePort() { return side; }
+    public SidePort sidePort() {
+        return side;
+    }
 
     @Override
     public void onClientConnected(Client client) {

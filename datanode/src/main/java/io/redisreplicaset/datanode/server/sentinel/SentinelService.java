@@ -1,24 +1,23 @@
 package io.redisreplicaset.datanode.server.sentinel;
-import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
-import io.redisreplicaset.datanode.server.process.Exit;
-import io.redisreplicaset.datanode.config.ConfigText;
-import io.redisreplicaset.datanode.engine.port.Environment;
-import io.redisreplicaset.datanode.command.AccessControl;
-import io.redisreplicaset.datanode.command.notify.PubSub;
 
+import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.family.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.sentinel.Address;
 import io.redisreplicaset.datanode.sentinel.SentinelEffect;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
+import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.SentinelLinks;
@@ -33,7 +32,8 @@ public final class SentinelService implements EventLoopTask {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int SIMULATED_CRASH = 99;
 
-    private final Environment env; private final PubSub pubSub;
+    private final Environment env;
+    private final PubSub pubSub;
     private final Exit exit;
     private final ConfigOnDisk file;
     private final SentinelMachine machine;
@@ -42,9 +42,18 @@ public final class SentinelService implements EventLoopTask {
 
     /// @param directory the working directory of scripts
     /// @throws ConfigException a `sentinel` directive is invalid
-    public SentinelService(Environment env, PubSub pubSub, AccessControl access, MainEventLoop loop, Exit exit, Path configFile, List<ConfigText.Line> config, Path directory)
+    public SentinelService(
+            Environment env,
+            PubSub pubSub,
+            AccessControl access,
+            MainEventLoop loop,
+            Exit exit,
+            Path configFile,
+            List<ConfigText.Line> config,
+            Path directory)
             throws ConfigException {
-        this.env = env; this.pubSub = pubSub;
+        this.env = env;
+        this.pubSub = pubSub;
         this.exit = exit;
         Settings settings = env.settings();
         file = new ConfigOnDisk(configFile);
@@ -73,8 +82,8 @@ public final class SentinelService implements EventLoopTask {
     /// @throws IOException the file can't be replaced
     public void begin() throws IOException {
         if (!machine.save()) {
-            throw new IOException(
-                    "can't rewrite the config file, in which a Sentinel saves its state. See the log " + "for the cause");
+            throw new IOException("can't rewrite the config file, in which a Sentinel saves its state. See the log "
+                    + "for the cause");
         }
         try {
             file.removeTempFiles();

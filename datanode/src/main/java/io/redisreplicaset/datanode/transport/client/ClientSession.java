@@ -1,9 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.ReadSwitch;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,6 +17,11 @@ import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.ReadSwitch;
+import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -193,7 +193,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
                 && (!isUnauthenticated || inputBudget.hasForUnauthenticated(size))) {
             return true;
         }
-        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size + " bytes of input; query buffers already use " + inputBudget.takenBytes() + " bytes of the heap");
+        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size
+                + " bytes of input; query buffers already use " + inputBudget.takenBytes() + " bytes of the heap");
         close();
         return false;
     }
@@ -307,8 +308,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         try {
             return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
         } catch (OutOfMemoryError full) {
-            engine.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size + " bytes: "
-                    + full.getMessage());
+            engine.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size
+                    + " bytes: " + full.getMessage());
             close();
             return Unpooled.EMPTY_BUFFER;
         }

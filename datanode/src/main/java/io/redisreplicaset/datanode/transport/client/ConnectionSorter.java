@@ -1,7 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.StandbyThread;
-import io.redisreplicaset.datanode.transport.TlsInboundThrottle;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -13,6 +10,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.StandbyThread;
+import io.redisreplicaset.datanode.transport.TlsInboundThrottle;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

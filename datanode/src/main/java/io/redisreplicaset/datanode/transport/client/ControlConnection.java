@@ -1,7 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.StandbyThread;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,6 +11,9 @@ import io.redisreplicaset.datanode.engine.member.BusyResponder;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.StandbyThread;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

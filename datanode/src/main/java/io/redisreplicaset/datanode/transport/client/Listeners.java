@@ -1,11 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.IoThreads;
-import io.redisreplicaset.datanode.transport.TransportKind;
-import io.redisreplicaset.datanode.transport.SocketOptions;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.TlsDetectionHandler;
-import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -26,6 +19,13 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
 import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.IoThreads;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.SharedReadBuffer;
+import io.redisreplicaset.datanode.transport.SocketOptions;
+import io.redisreplicaset.datanode.transport.TlsDetectionHandler;
+import io.redisreplicaset.datanode.transport.TransportKind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,18 +1,17 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.PrewarmedConnections;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
-import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.member.NextMaster;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
+import io.redisreplicaset.datanode.engine.port.InfoSource;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.MasterRoute;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.PrewarmedConnections;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

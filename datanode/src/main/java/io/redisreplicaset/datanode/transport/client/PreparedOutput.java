@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.PacedWrites;
 
 import io.netty.buffer.ByteBuf;
 import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.transport.PacedWrites;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

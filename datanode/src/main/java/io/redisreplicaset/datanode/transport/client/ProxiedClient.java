@@ -1,18 +1,17 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.TlsSessionHandler;
-import io.redisreplicaset.datanode.transport.ProxyFrame;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.util.AttributeKey;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.membership.MasterRoute;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.ProxyFrame;
+import io.redisreplicaset.datanode.transport.TlsSessionHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyConnection.Listener {
     /// The timeout for the master to accept or reject a proxied client, excluding local TLS handshake computation.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    
 
     private enum State {
         WAITING,
@@ -157,7 +154,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         askedNanos = nowNanos;
         port.connectQueue().connecting(1);
         ReplicaSetTlsMode.ClientSecurity arrival = Objects.requireNonNullElse(
-                context().channel().attr(TlsSessionHandler.CLIENT_SECURITY).get(), ReplicaSetTlsMode.ClientSecurity.PLAIN);
+                context().channel().attr(TlsSessionHandler.CLIENT_SECURITY).get(),
+                ReplicaSetTlsMode.ClientSecurity.PLAIN);
         ProxyConnection opening = usesLegacyProtocol
                 ? port.plainLink(master, arrival, this)
                 : port.link(master, arrival, buffered.state(), this);

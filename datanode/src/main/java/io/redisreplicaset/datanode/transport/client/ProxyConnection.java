@@ -1,11 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.HostResolver;
-import io.redisreplicaset.datanode.transport.ProxyFrame;
-import io.redisreplicaset.datanode.transport.TlsInboundThrottle;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.SocketOptions;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -22,6 +15,13 @@ import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.HostResolver;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.ProxyFrame;
+import io.redisreplicaset.datanode.transport.SocketOptions;
+import io.redisreplicaset.datanode.transport.TlsInboundThrottle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

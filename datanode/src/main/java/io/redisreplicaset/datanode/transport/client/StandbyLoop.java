@@ -1,7 +1,4 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.StandbyThread;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,8 +7,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.util.concurrent.FastThreadLocalThread;
 import io.redisreplicaset.datanode.engine.member.BusyResponder;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.StandbyThread;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// Methods run on this loop unless documented otherwise.
 final class StandbyLoop {
-    
 
     /// Accepting pauses while this many accepted connections are not yet registered with an event loop.
     private static final int MAX_ARRIVALS = 256;
@@ -60,8 +58,6 @@ final class StandbyLoop {
     private static final long TICK_MILLIS = 50;
     private static final long PUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long FLUSH_MILLIS = 1000;
-
-
 
     private record Arrival(Channel channel, EventLoop home) {}
 
@@ -104,8 +100,6 @@ final class StandbyLoop {
         this.loop = new MultiThreadIoEventLoopGroup(1, threads, mainLoop.kind().handlers()).next();
         Future<?> _ = loop.scheduleWithFixedDelay(this::tickOrFail, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
-
-
 
     EventLoop eventLoop() {
         return loop;
@@ -166,7 +160,9 @@ final class StandbyLoop {
 
     private void mainIsBack() {
         List<Runnable> due = new ArrayList<>();
-        waitingConnections.values().removeIf(waitingConnection -> waitingConnection.resume != null && due.add(waitingConnection.resume));
+        waitingConnections
+                .values()
+                .removeIf(waitingConnection -> waitingConnection.resume != null && due.add(waitingConnection.resume));
         due.forEach(Runnable::run);
         resumeAccepting();
     }
@@ -178,7 +174,8 @@ final class StandbyLoop {
                 Channel channel = next.channel;
                 waitingConnections.put(channel, new WaitingConnection(mainLoop.nanos()));
                 ChannelFuture _ = loop.register(channel);
-                ChannelFuture _ = channel.closeFuture().addListener(_ -> loop.execute(() -> waitingConnections.remove(channel)));
+                ChannelFuture _ =
+                        channel.closeFuture().addListener(_ -> loop.execute(() -> waitingConnections.remove(channel)));
             }
         }
         resumeAccepting();

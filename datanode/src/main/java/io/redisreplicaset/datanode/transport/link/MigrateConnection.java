@@ -1,7 +1,4 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.HostResolver;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -20,6 +17,9 @@ import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.HostResolver;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

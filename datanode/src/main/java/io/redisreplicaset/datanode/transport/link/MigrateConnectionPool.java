@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
-import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.command.MigrationControl;
+import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.InfoSource;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

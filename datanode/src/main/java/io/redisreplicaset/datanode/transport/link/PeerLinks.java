@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
 
-import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.member.Heartbeats;
+import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.membership.PeerAddress;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.ArrayList;
 import java.util.List;
 

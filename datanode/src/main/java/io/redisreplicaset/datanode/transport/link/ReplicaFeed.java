@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.client.ClientSession;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -9,6 +7,8 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.engine.master.ReplicaOutput;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.client.ClientSession;
 
 /// The output to one replica. Slices of the shared replication stream are written to the socket without copying.
 ///

@@ -1,8 +1,4 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.HostResolver;
-import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -22,6 +18,10 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.sentinel.Address;
 import io.redisreplicaset.datanode.sentinel.ArrivingReplies;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.HostResolver;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.SharedReadBuffer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

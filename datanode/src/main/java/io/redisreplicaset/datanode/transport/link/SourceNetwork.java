@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -9,11 +7,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
+import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import io.redisreplicaset.datanode.tls.SourceTls;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;

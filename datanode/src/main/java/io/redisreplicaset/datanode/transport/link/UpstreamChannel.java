@@ -1,11 +1,4 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
-import io.redisreplicaset.datanode.transport.ReadSwitch;
-import io.redisreplicaset.datanode.transport.PrewarmedConnections;
-import io.redisreplicaset.datanode.transport.HostResolver;
-import io.redisreplicaset.datanode.transport.ConnectionAddresses;
-import io.redisreplicaset.datanode.transport.ChannelActions;
-import io.redisreplicaset.datanode.transport.SocketOptions;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -23,6 +16,13 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
 import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.transport.ChannelActions;
+import io.redisreplicaset.datanode.transport.ConnectionAddresses;
+import io.redisreplicaset.datanode.transport.HostResolver;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.PrewarmedConnections;
+import io.redisreplicaset.datanode.transport.ReadSwitch;
+import io.redisreplicaset.datanode.transport.SocketOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.transport.link;
-import io.redisreplicaset.datanode.transport.MainEventLoop;
 
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.replica.UpstreamConnection;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
 
 /// Opens a replica's connections to its upstream on the main event loop.
 public final class UpstreamConnector implements UpstreamConnection.Connector {

@@ -1,24 +1,27 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class EffectiveFlagsTest {
     private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec PING = define(CommandGroup.GENERIC, "ping", -1, "1.0.0", "")
             .flags(CommandFlag.FAST)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec EXEC = define(CommandGroup.GENERIC, "exec", 1, "1.0.0", "")
             .flags(CommandFlag.TRANSACTION, CommandFlag.EXECUTES, CommandFlag.FAST, CommandFlag.STALE)
-            .container().spec();
+            .container()
+            .spec();
 
     private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
 

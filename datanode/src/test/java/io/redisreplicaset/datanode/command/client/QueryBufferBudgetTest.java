@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +45,9 @@ final class QueryBufferBudgetTest {
         KeyBytes name = new KeyBytes(new byte[700]);
         budget.keep(name);
 
-        assertThatThrownBy(() -> budget.keep(name)).isInstanceOf(ErrorReply.class).hasMessageStartingWith("OOM ");
+        assertThatThrownBy(() -> budget.keep(name))
+                .isInstanceOf(ErrorReply.class)
+                .hasMessageStartingWith("OOM ");
 
         budget.free(name);
         assertThat(budget.takenBytes()).isZero();

@@ -1,23 +1,25 @@
 package io.redisreplicaset.datanode.command.client;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class TransactionTest {
     private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec SET = define(CommandGroup.GENERIC, "set", 3, "1.0.0", "")
             .flags(CommandFlag.WRITE, CommandFlag.FAST)
-            .container().spec();
+            .container()
+            .spec();
 
     private final Transaction transaction = new Transaction(2, new QueryBufferBudget(10_000));
 

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.command.notify;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.client.KeyBytes;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.client.Client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.notify.BlockingKeys.DatabaseKey;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.keyspace.Database;

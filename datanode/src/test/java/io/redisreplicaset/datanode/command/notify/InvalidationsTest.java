@@ -115,6 +115,7 @@ final class InvalidationsTest {
 
         assertThat(writer.send("INFO stats")).contains("tracking_total_prefixes:0");
         assertThat(writer.send("INFO clients")).contains("tracking_clients:1");
-        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(takenBefore);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes())
+                .isEqualTo(takenBefore);
     }
 }

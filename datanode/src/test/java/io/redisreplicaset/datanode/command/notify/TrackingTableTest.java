@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.notify;
-import io.redisreplicaset.datanode.command.client.KeyBytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.client.KeyBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,11 @@
 package io.redisreplicaset.datanode.engine.aof;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
@@ -14,10 +13,10 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
-import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.FaultyVolume;
-import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -62,16 +61,36 @@ final class AofNode implements AofHistory, ProcessExit {
         node = new EngineUnderTest(
                 Stream.concat(usual, Stream.of(configuration)).toArray(String[]::new));
         SnapshotDisk disk = volume.snapshots(worker, mainThreadTasks::add);
-        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, snapshotRunner, mainThreadTasks::add);
-        SnapshotLoads loads = new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState());
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.memoryLimits(),
+                disk,
+                snapshotRunner,
+                mainThreadTasks::add);
+        SnapshotLoads loads = new SnapshotLoads(
+                node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState());
         file = new AppendOnlyFile(
-                node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath(), node.core.memoryLimits(),
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.writePath(),
+                node.core.memoryLimits(),
                 new AppendOnlyFile.Ports(
                         volume, worker, mainThreadTasks::add, disk, scheduler, loads, () -> node.engine, isMember),
                 this);
         file.watchConfig(node.config);
         RdbStartupLoader snapshot = new RdbStartupLoader(node.core.env(), node.core.dataset(), loads, disk, this);
-        start = new AofStartupLoader(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath().aofBuffer(), node.core.memoryLimits(), file, snapshot, this);
+        start = new AofStartupLoader(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.writePath().aofBuffer(),
+                node.core.memoryLimits(),
+                file,
+                snapshot,
+                this);
         parts = List.of(scheduler, file, snapshot, start);
         client = node.client();
     }

@@ -101,7 +101,9 @@ final class AofStartupLoaderTest {
         String sound = Files.readString(increment);
         first.ask("SET a late");
         Files.writeString(increment, Files.readString(increment).replace("late", "lame"));
-        assertThat(AofNode.member(directory).log()).contains("expected checksum").endsWith("Exiting.");
+        assertThat(AofNode.member(directory).log())
+                .contains("expected checksum")
+                .endsWith("Exiting.");
 
         Files.writeString(increment, sound);
         AofNode repaired = AofNode.member(directory);

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.snapshot.RandomWrites;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import java.io.IOException;
@@ -300,8 +300,14 @@ final class AppendOnlyFileTest {
     @Test
     void a_rewrite_that_waits_only_for_the_save_behind_flushall_has_started() {
         AofNode aof = AofNode.standalone(directory);
-        Snapshots snapshots =
-                new Snapshots(aof.node.core.env(), aof.node.core.diagnostics(), aof.node.core.dataset().state(), aof.node.core.writePath().aofBuffer(), aof.file.ports.snapshotScheduler(), aof.file.ports.loads(), aof);
+        Snapshots snapshots = new Snapshots(
+                aof.node.core.env(),
+                aof.node.core.diagnostics(),
+                aof.node.core.dataset().state(),
+                aof.node.core.writePath().aofBuffer(),
+                aof.file.ports.snapshotScheduler(),
+                aof.file.ports.loads(),
+                aof);
         snapshots.allRemoved();
         snapshots.endOfIteration(0);
 

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.clients;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
 
 /// Many clients in WAIT at once.

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.FakeEngineDependencies;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.FakeEngineDependencies;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.List;
@@ -189,7 +189,8 @@ final class AdmissionTest {
 
     @Test
     void no_client_publishes_where_the_master_marks_its_epochs() {
-        String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of a replica" + " set. Clients cannot publish to it";
+        String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of a replica"
+                + " set. Clients cannot publish to it";
 
         assertThat(client.send("PUBLISH __replicaset__:epoch forged")).isEqualTo(refusal);
         assertThat(client.sendPipeline("MULTI", "PUBLISH __replicaset__:epoch forged", "EXEC"))

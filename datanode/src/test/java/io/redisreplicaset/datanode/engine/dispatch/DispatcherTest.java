@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -248,7 +248,8 @@ final class DispatcherTest {
         node.dependencies.knowsUpstream = true;
         assertThat(client.send("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK Already connected to specified master");
         assertThat(client.send("REPLICAOF NO ONE")).isEqualTo("+OK");
-        assertThat(node.dependencies.recordedCalls).containsExactly("follow 10.0.0.2 6379", "follow 10.0.0.2 6379", "promote");
+        assertThat(node.dependencies.recordedCalls)
+                .containsExactly("follow 10.0.0.2 6379", "follow 10.0.0.2 6379", "promote");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,10 @@ final class EvictionTest {
     }
 
     private void fitBudgetToMaxmemory() {
-        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(node.core.memoryLimits().use().maxBytes() / 3 * 4 + 8));
+        node.core
+                .memoryLimits()
+                .use()
+                .budget(MemoryBudget.ofStore(node.core.memoryLimits().use().maxBytes() / 3 * 4 + 8));
     }
 
     private void fill(int from, int to) {
@@ -81,7 +84,8 @@ final class EvictionTest {
         fill(0, 3_000);
 
         assertThat(node.core.memoryLimits().use().usedBytes())
-                .isLessThan(node.core.memoryLimits().use().maxBytes() + 20_000); // one value, and one block of the backlog
+                .isLessThan(
+                        node.core.memoryLimits().use().maxBytes() + 20_000); // one value, and one block of the backlog
         assertThat(node.stored(0)).isBetween(800L, 1_100L);
         assertThat(client.send("INFO stats")).contains("evicted_keys:" + (3_000 - node.stored(0)));
     }

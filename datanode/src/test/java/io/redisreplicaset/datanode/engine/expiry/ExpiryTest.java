@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.FakeConnection;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.FakeConnection;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.ArrayList;
 import java.util.List;

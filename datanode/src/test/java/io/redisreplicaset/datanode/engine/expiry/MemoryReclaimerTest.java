@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.expiry;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.memory.Memory;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,11 @@ final class MemoryReclaimerTest {
     void free_pages_stay_for_copy_on_write_and_the_loop_sleeps_meanwhile() {
         EngineUnderTest node = new EngineUnderTest();
         Memory memory = node.core.dataset().keyspace().memory();
-        MemoryReclaimer reclaimer = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
+        MemoryReclaimer reclaimer = new MemoryReclaimer(
+                node.core.env().clock(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().keyspace(),
+                node.core.memoryLimits().use());
         memory.free(memory.allocate(60 * MB));
 
         memory.beginSnapshot(MB);
@@ -49,7 +53,11 @@ final class MemoryReclaimerTest {
     @Test
     void compaction_rests_while_requests_come_and_then_goes_on() {
         EngineUnderTest node = new EngineUnderTest();
-        MemoryReclaimer reclaimer = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
+        MemoryReclaimer reclaimer = new MemoryReclaimer(
+                node.core.env().clock(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().keyspace(),
+                node.core.memoryLimits().use());
         beginCompaction(node, "first");
         reclaimer.endOfIteration();
         assertThat(node.core.dataset().keyspace().isCompacting()).isFalse();
@@ -67,7 +75,11 @@ final class MemoryReclaimerTest {
     @Test
     void compaction_runs_without_pause_when_fragmentation_uses_most_of_the_spare_memory() {
         EngineUnderTest node = new EngineUnderTest();
-        MemoryReclaimer reclaimer = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
+        MemoryReclaimer reclaimer = new MemoryReclaimer(
+                node.core.env().clock(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().keyspace(),
+                node.core.memoryLimits().use());
         beginCompaction(node, "first");
         reclaimer.endOfIteration();
         fragmentMemory(node, "second");

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.info;
-import io.redisreplicaset.datanode.engine.port.Clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.stats.NodeStats;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import org.junit.jupiter.api.Test;
 
 final class EventLoopTimerTest {

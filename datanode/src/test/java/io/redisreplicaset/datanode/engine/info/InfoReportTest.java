@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.info;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
-import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.List;
 import org.junit.jupiter.api.Test;

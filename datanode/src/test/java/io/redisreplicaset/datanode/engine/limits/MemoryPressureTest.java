@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.port.ProcessMemory;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.port.ProcessMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,10 +81,12 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;
 
-        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNull();
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0))
+                .isNull();
         assertThat(large.isDisconnected()).isFalse();
 
-        assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB)).isNotNull();
+        assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB))
+                .isNotNull();
         assertThat(large.isDisconnected()).isTrue();
     }
 
@@ -93,7 +95,8 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
 
-        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNotNull();
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0))
+                .isNotNull();
         assertThat(large.isDisconnected()).isTrue();
     }
 

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.limits;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.client.Connection;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
 
 final class OutputBufferBudgetTest {
@@ -67,8 +67,12 @@ final class OutputBufferBudgetTest {
         node.runIteration();
         assertThat(node.stored(0)).isEqualTo(1);
 
-        node.core.writePath().replyGate()
-                .committed(node.core.writePath().stream().offset(), node.core.writePath().stream().offset());
+        node.core
+                .writePath()
+                .replyGate()
+                .committed(
+                        node.core.writePath().stream().offset(),
+                        node.core.writePath().stream().offset());
         node.runIteration();
         assertThat(node.stored(0)).isEqualTo(2);
     }

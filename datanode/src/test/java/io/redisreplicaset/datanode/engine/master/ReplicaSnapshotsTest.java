@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
-import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.FakeConnection;
+import io.redisreplicaset.datanode.engine.limits.BufferLimits;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
@@ -35,19 +35,40 @@ final class ReplicaSnapshotsTest {
     Path directory = Path.of("");
 
     private final SnapshotFixture node = new SnapshotFixture();
-    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+    private final ReplicationLineage lineage = new ReplicationLineage(
+            node.core.env(),
+            node.core.writePath().stream(),
+            node.core.writePath().propagation());
     private final Map<Object, FakeOutput> outputs = new HashMap<>();
-    private final ReplicaRegistry registry =
-            new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
+    private final ReplicaRegistry registry = new ReplicaRegistry(
+            node.core.env(),
+            node.core.diagnostics().stats(),
+            node.core.dataset().keyspace(),
+            node.core.writePath(),
+            node.core.memoryLimits(),
+            connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
-    private ReplicaSnapshots snapshots =
-            new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, registry, disk.scheduler, RdbMetadataSource.NONE);
+    private ReplicaSnapshots snapshots = new ReplicaSnapshots(
+            node.core.env(),
+            node.core.diagnostics().stats(),
+            node.core.dataset().functions(),
+            lineage,
+            registry,
+            disk.scheduler,
+            RdbMetadataSource.NONE);
     private int lastId;
 
     @BeforeEach
     void a_master_with_data() {
         disk = new SnapshotsOnDisk(node, directory);
-        snapshots = new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, registry, disk.scheduler, RdbMetadataSource.NONE);
+        snapshots = new ReplicaSnapshots(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().functions(),
+                lineage,
+                registry,
+                disk.scheduler,
+                RdbMetadataSource.NONE);
         node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
         lineage.keep();
         for (int i = 0; i < 1000; i++) {

@@ -1,13 +1,11 @@
 package io.redisreplicaset.datanode.engine.member;
-import io.redisreplicaset.datanode.keyspace.Keyspace;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.VirtualClock;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.server.WiredNode;
@@ -20,6 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Long commands and scripts on a member, in virtual time and with the default limits.
 final class MemberBusyTest {
@@ -101,36 +101,77 @@ final class MemberBusyTest {
         assertThat(eval(ENDLESS, "")).startsWith("-ERR Script refused");
     }
 
-private String askSlowly(ClientUnderTest client, String... request) { clock.nanosPerRead(10 * MILLI); String reply = client.send(request); clock.nanosPerRead(0); node.runUntilIdle(); return reply + client.received(); }
+    private String askSlowly(ClientUnderTest client, String... request) {
+        clock.nanosPerRead(10 * MILLI);
+        String reply = client.send(request);
+        clock.nanosPerRead(0);
+        node.runUntilIdle();
+        return reply + client.received();
+    }
 
-@Test void a_slow_pattern_is_killed_before_the_busy_timeout_and_its_retry_at_once() {
-node.promote(1); ClientUnderTest client = node.client(); client.send("SET", "a".repeat(200_000), "1"); node.runUntilIdle(); client.received();
-String pattern = "*" + "a".repeat(20_000) + "b"; long began = clock.nanos();
+    @Test
+    void a_slow_pattern_is_killed_before_the_busy_timeout_and_its_retry_at_once() {
+        node.promote(1);
+        ClientUnderTest client = node.client();
+        client.send("SET", "a".repeat(200_000), "1");
+        node.runUntilIdle();
+        client.received();
+        String pattern = "*" + "a".repeat(20_000) + "b";
+        long began = clock.nanos();
 
-assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
-assertThat((clock.nanos() - began) / MILLI).isBetween(28_000L, 29_999L);
+        assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
+        assertThat((clock.nanos() - began) / MILLI).isBetween(28_000L, 29_999L);
 
-began = clock.nanos();
-assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
-assertThat((clock.nanos() - began) / MILLI).isLessThan(1000);
-assertThat(askSlowly(client, "SCAN", "0", "MATCH", pattern)).startsWith("-ERR Command killed");
-assertThat(askSlowly(client, "KEYS", "b*")).doesNotStartWith("-"); }
+        began = clock.nanos();
+        assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
+        assertThat((clock.nanos() - began) / MILLI).isLessThan(1000);
+        assertThat(askSlowly(client, "SCAN", "0", "MATCH", pattern)).startsWith("-ERR Command killed");
+        assertThat(askSlowly(client, "KEYS", "b*")).doesNotStartWith("-");
+    }
 
-@ParameterizedTest @ValueSource(strings = {"SINTERSTORE d", "SUNIONSTORE d", "SDIFFSTORE d", "ZINTERSTORE d 300", "ZUNIONSTORE d 300", "ZDIFFSTORE d 300"})
-void a_killed_set_operation_changes_nothing(String command) {
-node.promote(1); for (int i = 0; i < 1000; i++) { node.ask("SADD s m" + i); }
-Keyspace keyspace = node.engine.core.dataset().keyspace(); long usedBytes = keyspace.memory().usedBytes(); ClientUnderTest client = node.client();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SINTERSTORE d",
+                "SUNIONSTORE d",
+                "SDIFFSTORE d",
+                "ZINTERSTORE d 300",
+                "ZUNIONSTORE d 300",
+                "ZDIFFSTORE d 300"
+            })
+    void a_killed_set_operation_changes_nothing(String command) {
+        node.promote(1);
+        for (int i = 0; i < 1000; i++) {
+            node.ask("SADD s m" + i);
+        }
+        Keyspace keyspace = node.engine.core.dataset().keyspace();
+        long usedBytes = keyspace.memory().usedBytes();
+        ClientUnderTest client = node.client();
 
-clock.nanosPerRead(1000 * MILLI); String reply = client.send(command + " s".repeat(300)); clock.nanosPerRead(0); node.runUntilIdle();
-while (keyspace.hasPendingLazyFree()) { node.engine.runIteration(); }
+        clock.nanosPerRead(1000 * MILLI);
+        String reply = client.send(command + " s".repeat(300));
+        clock.nanosPerRead(0);
+        node.runUntilIdle();
+        while (keyspace.hasPendingLazyFree()) {
+            node.engine.runIteration();
+        }
 
-assertThat(reply + client.received()).startsWith("-ERR Command killed");
-assertThat(keyspace.size()).isOne(); assertThat(keyspace.memory().usedBytes()).isEqualTo(usedBytes); }
+        assertThat(reply + client.received()).startsWith("-ERR Command killed");
+        assertThat(keyspace.size()).isOne();
+        assertThat(keyspace.memory().usedBytes()).isEqualTo(usedBytes);
+    }
 
-@Test void the_reads_of_a_long_transaction_end_at_the_busy_timeout() {
-node.promote(1); ClientUnderTest client = node.client(); client.send("MULTI"); for (int i = 0; i < 4000; i++) { client.send("DBSIZE"); }
+    @Test
+    void the_reads_of_a_long_transaction_end_at_the_busy_timeout() {
+        node.promote(1);
+        ClientUnderTest client = node.client();
+        client.send("MULTI");
+        for (int i = 0; i < 4000; i++) {
+            client.send("DBSIZE");
+        }
 
-assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
+        assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed");
+    }
 
     @Test
     void an_endless_script_late_in_a_retried_transaction_is_refused_after_its_second_kill() {

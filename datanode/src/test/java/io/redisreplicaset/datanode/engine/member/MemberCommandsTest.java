@@ -143,7 +143,8 @@ final class MemberCommandsTest {
         assertThat(node.ask("CONFIG SET maxmemory 1")).isEqualTo("+OK");
 
         assertThat(node.engine.core.memoryLimits().use().maxBytes()).isEqualTo(1);
-        assertThat(node.engine.core.memoryLimits().use().loadBudget().maxBytes()).isEqualTo(10 << 20);
+        assertThat(node.engine.core.memoryLimits().use().loadBudget().maxBytes())
+                .isEqualTo(10 << 20);
     }
 
     @Test

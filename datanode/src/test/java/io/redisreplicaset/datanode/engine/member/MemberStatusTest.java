@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.replication.MemberReplication.AttachedReplica;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
+import io.redisreplicaset.datanode.engine.replication.MemberReplication.AttachedReplica;
 import io.redisreplicaset.datanode.membership.HeardMaster;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
@@ -35,7 +35,9 @@ final class MemberStatusTest {
         String said = status(core)
                 .replace(bulk(ServerVersion.ours()), bulk(RELEASE))
                 .replace("usedMemory\n:" + core.memoryLimits().use().usedBytes() + "\n", "usedMemory\n:1000\n")
-                .replace("memoryLimit\n:" + core.memoryLimits().use().containerLimitBytes() + "\n", "memoryLimit\n:268435456\n");
+                .replace(
+                        "memoryLimit\n:" + core.memoryLimits().use().containerLimitBytes() + "\n",
+                        "memoryLimit\n:268435456\n");
 
         assertThat(said)
                 .as("what a node says now; record it in src/test/resources/resp/status-%s.txt", RELEASE)
@@ -52,13 +54,17 @@ final class MemberStatusTest {
                 reply,
                 MEMBER,
                 new MemberStatus.Timing(new HeardMaster(3, 12), -1),
-                core.env().settings(), core.diagnostics(), core.dataset(), core.memoryLimits().use(),
+                core.env().settings(),
+                core.diagnostics(),
+                core.dataset(),
+                core.memoryLimits().use(),
                 replication,
                 new DiskReport(true, "", false, false, 100, new MetaStore.Space(1000, 145)),
                 Optional.empty());
         RespWriter whole = new RespWriter();
         HeartbeatAnswer heartbeat = new HeartbeatAnswer("disk-1", "cache-1", 4, "replica", 3, 0);
-        new StatusSnapshot(reply, MEMBER.setId(), heartbeat, replication.link).writeStatus(whole, core.diagnostics().busy(), 0);
+        new StatusSnapshot(reply, MEMBER.setId(), heartbeat, replication.link)
+                .writeStatus(whole, core.diagnostics().busy(), 0);
         return new String(whole.toBytes(), StandardCharsets.UTF_8).replace("\r", "");
     }
 

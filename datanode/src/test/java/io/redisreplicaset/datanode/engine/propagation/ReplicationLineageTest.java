@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.engine.propagation;
-import io.redisreplicaset.datanode.engine.VirtualClock;
-import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
-import io.redisreplicaset.datanode.engine.EngineCore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.VirtualClock;
+import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.PsyncVerdict;
@@ -28,7 +28,8 @@ final class ReplicationLineageTest {
             new Random(1),
             CheckedMemory.reserve(),
             UnpooledByteBufAllocator.DEFAULT);
-    private final ReplicationLineage lineage = new ReplicationLineage(core.env(), core.writePath().stream(), core.writePath().propagation());
+    private final ReplicationLineage lineage = new ReplicationLineage(
+            core.env(), core.writePath().stream(), core.writePath().propagation());
 
     private void write(int database) {
         core.writePath().propagation().gather(database, bytes("DEL"), bytes("key"));

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine.propagation;
-import io.redisreplicaset.datanode.engine.FakeConnection;
-import io.redisreplicaset.datanode.engine.ReplyText;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.engine.FakeConnection;
+import io.redisreplicaset.datanode.engine.ReplyText;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import org.junit.jupiter.api.Test;
 

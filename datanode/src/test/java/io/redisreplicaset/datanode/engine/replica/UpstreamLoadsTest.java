@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
 import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.replica.UpstreamLoad.Progress;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
-import io.redisreplicaset.datanode.engine.replica.UpstreamLoad.Progress;
 import io.redisreplicaset.datanode.keyspace.DatabaseReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -61,8 +61,19 @@ final class UpstreamLoadsTest {
                 hasDiscardedData = true;
             }
         };
-        ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
-        return new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, node.loads, on.disk)
+        ReplicationLineage lineage = new ReplicationLineage(
+                node.core.env(),
+                node.core.writePath().stream(),
+                node.core.writePath().propagation());
+        return new UpstreamLoads(
+                        node.core.env(),
+                        node.core.dataset(),
+                        node.core.memoryLimits().use(),
+                        lineage,
+                        () -> {},
+                        membership,
+                        node.loads,
+                        on.disk)
                 .begin(new SnapshotFraming.UntilMark("m".repeat(40)), ID, 100);
     }
 
@@ -92,7 +103,11 @@ final class UpstreamLoadsTest {
     }
 
     private boolean hasOldData() {
-        return node.core.dataset().keyspace().database(0).find("old".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
+        return node.core
+                        .dataset()
+                        .keyspace()
+                        .database(0)
+                        .find("old".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
                 != null;
     }
 

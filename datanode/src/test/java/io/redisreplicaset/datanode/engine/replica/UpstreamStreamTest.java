@@ -7,10 +7,10 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.FakeConnection;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.UpstreamStream.ApplyError;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
@@ -45,7 +45,10 @@ final class UpstreamStreamTest {
         }
     };
 
-    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+    private final ReplicationLineage lineage = new ReplicationLineage(
+            node.core.env(),
+            node.core.writePath().stream(),
+            node.core.writePath().propagation());
     private UpstreamStream stream = stream();
 
     private UpstreamStream stream() {
@@ -53,9 +56,35 @@ final class UpstreamStreamTest {
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), node.clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
         SnapshotDisk disk = new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1);
-        var loads = new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState()), disk);
-        ReplicationSink intake = new ReplicaSink(node.core.writePath().stream(), node.core.writePath().aofBuffer(), lineage, membership, loads, () -> {});
-        return new UpstreamStream(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().pressure(), node.engine, upstream, intake, membership);
+        var loads = new UpstreamLoads(
+                node.core.env(),
+                node.core.dataset(),
+                node.core.memoryLimits().use(),
+                lineage,
+                () -> {},
+                membership,
+                new SnapshotLoads(
+                        node.core.env(),
+                        node.core.dataset(),
+                        node.core.memoryLimits().use(),
+                        node.core.clientState()),
+                disk);
+        ReplicationSink intake = new ReplicaSink(
+                node.core.writePath().stream(),
+                node.core.writePath().aofBuffer(),
+                lineage,
+                membership,
+                loads,
+                () -> {});
+        return new UpstreamStream(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset().keyspace(),
+                node.core.memoryLimits().pressure(),
+                node.engine,
+                upstream,
+                intake,
+                membership);
     }
 
     private void take(String... lines) {
@@ -120,7 +149,8 @@ final class UpstreamStreamTest {
 
         assertThat(stream.applyError())
                 .isEqualTo(new ApplyError(
-                        "rejected an epoch marker from its master that does not continue its replication " + "stream", ApplyError.Kind.FOREIGN_MARKER));
+                        "rejected an epoch marker from its master that does not continue its replication " + "stream",
+                        ApplyError.Kind.FOREIGN_MARKER));
         assertThat(node.takePropagated()).containsExactly("SET key 1");
     }
 

@@ -155,7 +155,9 @@ final class FailoverTest {
 
         node.ask("REPLICAOF 10.0.0.2 6379");
 
-        assertThat(node.upstreams.last().completesHandshake()).startsWith("PSYNC ").doesNotContain("FAILOVER");
+        assertThat(node.upstreams.last().completesHandshake())
+                .startsWith("PSYNC ")
+                .doesNotContain("FAILOVER");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.engine.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
-import io.redisreplicaset.datanode.engine.replication.WiredLinks.Link;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
+import io.redisreplicaset.datanode.engine.replication.WiredLinks.Link;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

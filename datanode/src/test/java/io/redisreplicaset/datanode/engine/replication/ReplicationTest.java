@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.RequestText;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -301,7 +301,8 @@ final class ReplicationTest {
         first.closes();
         FakeUpstream second = node.upstreams.last();
         second.completesHandshake();
-        String probe = "REPLCONF ACK 100 PROBE " + node.engine.core.diagnostics().identity().runId();
+        String probe = "REPLCONF ACK 100 PROBE "
+                + node.engine.core.diagnostics().identity().runId();
 
         second.sendsLines("+CONTINUE");
         assertThat(second.takeRequests()).containsExactly(probe + ":1");

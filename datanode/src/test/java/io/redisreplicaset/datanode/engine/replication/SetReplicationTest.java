@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
-import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.master.ReplicaRegistry;
-import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.propagation.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replica.ReplicaSink;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.replica.UpstreamLoads;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
@@ -18,31 +18,53 @@ import org.junit.jupiter.api.Test;
 /// Tests replication under the control of the replica set's failover protocol.
 final class SetReplicationTest {
     private final EngineUnderTest node = new EngineUnderTest();
-    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+    private final ReplicationLineage lineage = new ReplicationLineage(
+            node.core.env(),
+            node.core.writePath().stream(),
+            node.core.writePath().propagation());
     private final MembershipUnderTest membership = new MembershipUnderTest();
-    private final ReplicaRegistry registry = new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> {
-        throw new IllegalStateException("nobody follows this node");
-    });
+    private final ReplicaRegistry registry = new ReplicaRegistry(
+            node.core.env(),
+            node.core.diagnostics().stats(),
+            node.core.dataset().keyspace(),
+            node.core.writePath(),
+            node.core.memoryLimits(),
+            connection -> {
+                throw new IllegalStateException("nobody follows this node");
+            });
     private final UpstreamFollower follower = new UpstreamFollower(
-            node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath().aofBuffer(), node.core.memoryLimits().pressure(), node.core.clientState().clients(),
+            node.core.env(),
+            node.core.diagnostics().stats(),
+            node.core.dataset().keyspace(),
+            node.core.writePath().aofBuffer(),
+            node.core.memoryLimits().pressure(),
+            node.core.clientState().clients(),
             node.engine,
             membership,
             (host, port, listener) -> {
                 throw new IllegalStateException("no network here");
             },
             new ReplicaSink(
-                    node.core.writePath().stream(), node.core.writePath().aofBuffer(),
+                    node.core.writePath().stream(),
+                    node.core.writePath().aofBuffer(),
                     lineage,
                     membership,
                     new UpstreamLoads(
-                            node.core.env(), node.core.dataset(), node.core.memoryLimits().use(),
+                            node.core.env(),
+                            node.core.dataset(),
+                            node.core.memoryLimits().use(),
                             lineage,
                             () -> {},
                             membership,
-                            new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState()),
+                            new SnapshotLoads(
+                                    node.core.env(),
+                                    node.core.dataset(),
+                                    node.core.memoryLimits().use(),
+                                    node.core.clientState()),
                             new SnapshotDisk(new ManualDiskWorker(), Runnable::run, 1)),
                     () -> {}));
-    private final SetReplication replication = new SetReplication(node.core.env().clock(), node.core.writePath().stream(), lineage, registry, follower, () -> {});
+    private final SetReplication replication = new SetReplication(
+            node.core.env().clock(), node.core.writePath().stream(), lineage, registry, follower, () -> {});
 
     private void fails(String what) {
         follower.link().next(new LinkEvent.Follow("10.0.0.1", 6379), node.clock.nanos());

@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.engine.shutdown;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.ProcessExit;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotsOnDisk;
@@ -110,7 +109,17 @@ final class ShutdownTest {
     }
 
     private Shutdown shutdown() {
-        return new Shutdown(node.core.env(), node.core.dataset().state(), node.core.dataset().loadProgress(), node.core.writePath(), node.loads, disk.snapshots, disk.disk, participants, exit, () -> false);
+        return new Shutdown(
+                node.core.env(),
+                node.core.dataset().state(),
+                node.core.dataset().loadProgress(),
+                node.core.writePath(),
+                node.loads,
+                disk.snapshots,
+                disk.disk,
+                participants,
+                exit,
+                () -> false);
     }
 
     @BeforeEach

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RdbStartupLoaderTest {
-    private static final ReplicationPosition POSITION = new ReplicationPosition(new ReplicationId("cd".repeat(20)), 77, 2);
+    private static final ReplicationPosition POSITION =
+            new ReplicationPosition(new ReplicationId("cd".repeat(20)), 77, 2);
 
     @TempDir
     Path directory = Path.of("");
@@ -50,7 +51,8 @@ final class RdbStartupLoaderTest {
         }
     };
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
-    private RdbStartupLoader start = new RdbStartupLoader(node.core.env(), node.core.dataset(), node.loads, disk.disk, exit);
+    private RdbStartupLoader start =
+            new RdbStartupLoader(node.core.env(), node.core.dataset(), node.loads, disk.disk, exit);
     private byte[] snapshot = new byte[0];
     private String digest = "";
 

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
-import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.persistence.disk.ManualSnapshotExecutor;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,8 @@ public final class SnapshotFixture {
         this.settings = settings;
         this.core = new EngineCore(
                 settings, clock, (level, line) -> logged.add(line), random, memory, UnpooledByteBufAllocator.DEFAULT);
-        this.loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        this.loads = new SnapshotLoads(
+                core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
     }
 
     public void set(int database, String key, String value) {
@@ -108,7 +109,12 @@ public final class SnapshotFixture {
 
     /// Creates a snapshot job without starting it.
     SnapshotJob newJob(RdbMetadataSource facts, KeyspaceReader keyspace, SnapshotTarget target) {
-        return new SnapshotJob(keyspace, SnapshotScheduler.writer(core.env().settings(), core.env().clock(), core.dataset(), facts), target, snapshotRunner, () -> {});
+        return new SnapshotJob(
+                keyspace,
+                SnapshotScheduler.writer(core.env().settings(), core.env().clock(), core.dataset(), facts),
+                target,
+                snapshotRunner,
+                () -> {});
     }
 
     /// Loads a snapshot into the keyspace, which must be empty.

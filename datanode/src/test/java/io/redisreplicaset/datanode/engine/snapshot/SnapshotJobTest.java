@@ -60,13 +60,18 @@ final class SnapshotJobTest {
                 hash.expire(field, 0, field.length, 4102444800000L + i * 1000L);
             }
         }
-        node.core.dataset().keyspace().database(1).put(SnapshotFixture.bytes(key), 0, key.length(), hash, StoredKey.NO_EXPIRY);
+        node.core
+                .dataset()
+                .keyspace()
+                .database(1)
+                .put(SnapshotFixture.bytes(key), 0, key.length(), hash, StoredKey.NO_EXPIRY);
         node.core.dataset().keyspace().endCommand();
     }
 
     private static Map<String, Long> times(SnapshotFixture node, String key) {
         Map<String, Long> times = new TreeMap<>();
-        ElementIterator fields = entry(node.core.dataset().keyspace().database(1), key).elements();
+        ElementIterator fields =
+                entry(node.core.dataset().keyspace().database(1), key).elements();
         while (fields.next()) {
             times.put(new String(fields.element(), StandardCharsets.US_ASCII), fields.time());
         }

@@ -139,8 +139,8 @@ final class SnapshotLoadTest {
         }
         byte[] large = master.snapshot(RdbMetadataSource.NONE);
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, large.length / 4L);
-        SnapshotLoad load =
-                node.loads.load(new Mode(false, true, false, large.length), new InMemorySnapshotBlocks(large), listener);
+        SnapshotLoad load = node.loads.load(
+                new Mode(false, true, false, large.length), new InMemorySnapshotBlocks(large), listener);
         assertThat(node.core.dataset().loadProgress().percent()).isZero();
         while (load.bytesLoaded() < large.length / 2) {
             load.runSlice();
@@ -229,7 +229,8 @@ final class SnapshotLoadTest {
     }
 
     private SnapshotLoad load(Mode mode, byte[] bytes, int length, int blockBytes) {
-        return SnapshotFixture.loaded(node.loads.load(mode, new InMemorySnapshotBlocks(bytes, length, blockBytes), listener));
+        return SnapshotFixture.loaded(
+                node.loads.load(mode, new InMemorySnapshotBlocks(bytes, length, blockBytes), listener));
     }
 
     private SnapshotLoad load(Mode mode, byte[] bytes) {

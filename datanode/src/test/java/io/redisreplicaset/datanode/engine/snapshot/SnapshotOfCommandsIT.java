@@ -76,7 +76,8 @@ final class SnapshotOfCommandsIT {
                 memory, "rdbcompression no", "list-max-listpack-size 16", "stream-node-max-entries 4");
         RandomWrites writes = new RandomWrites(node, new Random(SEED));
         for (int snapshot = 0; snapshot < snapshots; snapshot++) {
-            byte[] wanted = snapshotJob(node, node.core.dataset().keyspace().reader()).get();
+            byte[] wanted =
+                    snapshotJob(node, node.core.dataset().keyspace().reader()).get();
             if (snapshot % LOADED_EVERY == 0) {
                 assertThat(digestOf(wanted))
                         .as("seed %d, snapshot %d", SEED, snapshot)
@@ -113,7 +114,11 @@ final class SnapshotOfCommandsIT {
         SnapshotFixture.RecordingTarget target = new SnapshotFixture.RecordingTarget();
         SnapshotJob snapshotJob = new SnapshotJob(
                 keyspace,
-                SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
+                SnapshotScheduler.writer(
+                        node.core.env().settings(),
+                        node.core.env().clock(),
+                        node.core.dataset(),
+                        RdbMetadataSource.NONE),
                 target,
                 new ManualSnapshotExecutor(_ -> {}),
                 () -> {});

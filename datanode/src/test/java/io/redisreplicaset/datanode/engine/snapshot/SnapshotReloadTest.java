@@ -25,7 +25,13 @@ final class SnapshotReloadTest {
     private SnapshotReload reload = reload();
 
     private SnapshotReload reload() {
-        return new SnapshotReload(node.core.env(), node.core.writePath().propagation(), node.loads, disk.snapshots, disk.disk, () -> false);
+        return new SnapshotReload(
+                node.core.env(),
+                node.core.writePath().propagation(),
+                node.loads,
+                disk.snapshots,
+                disk.disk,
+                () -> false);
     }
 
     @BeforeEach

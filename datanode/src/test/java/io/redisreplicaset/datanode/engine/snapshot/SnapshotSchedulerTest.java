@@ -126,7 +126,8 @@ final class SnapshotSchedulerTest {
         begin();
         node.core.dataset().keyspace().memory().prepare(1L << 40);
         disk.runIterations(1);
-        assertThat(events).contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
+        assertThat(events)
+                .contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
         assertThat(disk.scheduler.isIdle()).isTrue();
         assertThat(disk.scheduler.mayBegin(node.clock.nanos())).isFalse();
         node.clock.advanceMillis(5000);
@@ -137,7 +138,15 @@ final class SnapshotSchedulerTest {
     @CsvSource({"5, true", "3, false"})
     void the_reader_gives_way_to_clients_until_a_quarter_of_the_budget_is_spent(int part, boolean givesWay) {
         long budget = 30_000_000;
-        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.snapshotRunner, task -> {}, () -> budget);
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.memoryLimits(),
+                disk.disk,
+                node.snapshotRunner,
+                task -> {},
+                () -> budget);
         scheduler.register(one);
         node.set(0, "large", "x".repeat((int) (budget / part)));
         scheduler.begin(RdbMetadataSource.NONE);
@@ -152,7 +161,15 @@ final class SnapshotSchedulerTest {
     @Test
     void as_the_budget_fills_iterations_that_write_are_throttled() {
         long budget = 300_000;
-        SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.snapshotRunner, task -> {}, () -> budget);
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.memoryLimits(),
+                disk.disk,
+                node.snapshotRunner,
+                task -> {},
+                () -> budget);
         scheduler.register(one);
         scheduler.begin(RdbMetadataSource.NONE);
         List<Long> helds = new ArrayList<>();

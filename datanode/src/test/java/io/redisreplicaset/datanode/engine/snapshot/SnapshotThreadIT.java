@@ -32,8 +32,22 @@ final class SnapshotThreadIT {
             SnapshotFixture node = new SnapshotFixture(random, new Settings(), memory);
             node.settings.set(Directives.DIR, directory.toString());
             SnapshotDisk disk = SnapshotDisk.withThread(tasks::add);
-            SnapshotScheduler scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, new SnapshotThreads(), tasks::add);
-            Snapshots snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), scheduler, node.loads, RdbMetadataSource.NONE);
+            SnapshotScheduler scheduler = new SnapshotScheduler(
+                    node.core.env(),
+                    node.core.diagnostics().stats(),
+                    node.core.dataset(),
+                    node.core.memoryLimits(),
+                    disk,
+                    new SnapshotThreads(),
+                    tasks::add);
+            Snapshots snapshots = new Snapshots(
+                    node.core.env(),
+                    node.core.diagnostics(),
+                    node.core.dataset().state(),
+                    node.core.writePath().aofBuffer(),
+                    scheduler,
+                    node.loads,
+                    RdbMetadataSource.NONE);
             for (int snapshot = 0; snapshot < SNAPSHOTS; snapshot++) {
                 String wanted = node.digest();
                 snapshots.saveInBackground(false, false);

@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
-import io.redisreplicaset.datanode.engine.port.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.info.InfoReport;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.persistence.disk.ManualDiskWorker;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
@@ -29,8 +28,22 @@ public final class SnapshotsOnDisk {
         this.node = node;
         this.directory = directory;
         node.settings.set(Directives.DIR, directory.toString());
-        this.scheduler = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, node.snapshotRunner, mainThreadTasks::add);
-        this.snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), scheduler, node.loads, RdbMetadataSource.NONE);
+        this.scheduler = new SnapshotScheduler(
+                node.core.env(),
+                node.core.diagnostics().stats(),
+                node.core.dataset(),
+                node.core.memoryLimits(),
+                disk,
+                node.snapshotRunner,
+                mainThreadTasks::add);
+        this.snapshots = new Snapshots(
+                node.core.env(),
+                node.core.diagnostics(),
+                node.core.dataset().state(),
+                node.core.writePath().aofBuffer(),
+                scheduler,
+                node.loads,
+                RdbMetadataSource.NONE);
     }
 
     public Path file() {

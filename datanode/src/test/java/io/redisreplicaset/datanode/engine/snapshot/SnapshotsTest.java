@@ -227,7 +227,11 @@ final class SnapshotsTest {
         };
         disk.scheduler.beginFor(
                 other,
-                SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
+                SnapshotScheduler.writer(
+                        node.core.env().settings(),
+                        node.core.env().clock(),
+                        node.core.dataset(),
+                        RdbMetadataSource.NONE),
                 disk.disk.share(directory.toString()));
         node.core.dataset().keyspace().clear();
 
@@ -267,7 +271,8 @@ final class SnapshotsTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "2, true", "1, false"})
-    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterIteration) throws IOException {
+    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterIteration)
+            throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.dataset().keyspace().clear();
         for (int i = 0; i < flushes; i++) {

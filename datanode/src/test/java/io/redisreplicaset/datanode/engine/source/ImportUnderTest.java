@@ -60,7 +60,8 @@ final class ImportUnderTest {
     void link(String access) {
         streamAttempt = node.upstreams.attempts().size();
         controlAttempt = streamAttempt + 1;
-        assertThat(sourceCommand("LINK " + sealed(WiredNode.SET_PASSWORD, access))).doesNotStartWith("-");
+        assertThat(sourceCommand("LINK " + sealed(WiredNode.SET_PASSWORD, access)))
+                .doesNotStartWith("-");
     }
 
     /// Completes a full sync: the set holds the source's key `k` at offset 100, and both connections are idle.

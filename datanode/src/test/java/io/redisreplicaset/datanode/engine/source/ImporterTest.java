@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.engine.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.engine.replica.FakeUpstream;
+import io.redisreplicaset.datanode.engine.replication.FakeReplica;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.nio.file.Path;
@@ -77,8 +77,10 @@ final class ImporterTest {
         source.stream().sendsLines("+PONG");
 
         assertThat(source.stream().remoteAddress()).isEqualTo("source.example:6380");
-        assertThat(source.line().takeRequests()).containsExactly("AUTH copier secret", "INFO replicaset", "INFO replication");
-        assertThat(source.stream().takeRequests()).startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
+        assertThat(source.line().takeRequests())
+                .containsExactly("AUTH copier secret", "INFO replicaset", "INFO replication");
+        assertThat(source.stream().takeRequests())
+                .startsWith("PING", "AUTH copier secret", "REPLCONF listening-port 0");
     }
 
     @Test
@@ -116,9 +118,11 @@ final class ImporterTest {
         node.promote(2);
         node.advance(2000);
         assertThat(node.upstreams.attempts()).hasSize(2).allMatch(FakeUpstream::isOver);
-        node.coordinatorCommand("SOURCE set-1 2 LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
+        node.coordinatorCommand(
+                "SOURCE set-1 2 LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, ImportUnderTest.ACCESS));
 
-        assertThat(node.upstreams.attempts().get(2).completesHandshake()).isEqualTo("PSYNC " + ID + " " + (source.offset + 1));
+        assertThat(node.upstreams.attempts().get(2).completesHandshake())
+                .isEqualTo("PSYNC " + ID + " " + (source.offset + 1));
     }
 
     @Test
@@ -335,7 +339,8 @@ final class ImporterTest {
         "AUTH secret, HTTP/1.1 400, sent an invalid RESP reply",
         "AUTH secret, '+OK\r\n+OK', sent an unexpected reply"
     })
-    void an_unusable_control_connection_is_closed_and_the_status_reports_why(String request, String answer, String why) {
+    void an_unusable_control_connection_is_closed_and_the_status_reports_why(
+            String request, String answer, String why) {
         source.sourceCommand("BEGIN");
         source.link(ImportUnderTest.ACCESS + "\npassword secret");
         source.answers.put(request, answer);

@@ -1,13 +1,33 @@
 package io.redisreplicaset.datanode.engine.state;
-import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-final class DatasetStateTest { private final DatasetState state = new DatasetState();
+import org.junit.jupiter.api.Test;
 
-@Test void a_member_that_discarded_its_data_stays_loading_after_a_failed_load() { state.beginLoading(); state.memberDataDiscarded(); state.endLoading(); state.allowOverwritingFiles(); assertThat(state.isLoading()).isTrue();
+final class DatasetStateTest {
+    private final DatasetState state = new DatasetState();
 
-state.fullSyncCompleted(); assertThat(state.isLoading()).isFalse(); }
+    @Test
+    void a_member_that_discarded_its_data_stays_loading_after_a_failed_load() {
+        state.beginLoading();
+        state.memberDataDiscarded();
+        state.endLoading();
+        state.allowOverwritingFiles();
+        assertThat(state.isLoading()).isTrue();
 
-@Test void a_standalone_replica_that_discarded_its_data_serves_but_protects_its_files() { state.beginLoading(); state.standaloneDataDiscarded(); state.endLoading(); assertThat(state.isLoading()).isFalse(); assertThat(state.isOnlyOnDisk()).isTrue();
+        state.fullSyncCompleted();
+        assertThat(state.isLoading()).isFalse();
+    }
 
-state.allowOverwritingFiles(); assertThat(state.isOnlyOnDisk()).isFalse(); } }
+    @Test
+    void a_standalone_replica_that_discarded_its_data_serves_but_protects_its_files() {
+        state.beginLoading();
+        state.standaloneDataDiscarded();
+        state.endLoading();
+        assertThat(state.isLoading()).isFalse();
+        assertThat(state.isOnlyOnDisk()).isTrue();
+
+        state.allowOverwritingFiles();
+        assertThat(state.isOnlyOnDisk()).isFalse();
+    }
+}

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.ClientUnderTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

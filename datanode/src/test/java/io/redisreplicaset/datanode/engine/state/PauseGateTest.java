@@ -1,31 +1,35 @@
 package io.redisreplicaset.datanode.engine.state;
-import io.redisreplicaset.datanode.engine.port.WritePauseReason;
-import io.redisreplicaset.datanode.command.client.EffectiveFlags;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
-import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class PauseGateTest {
     private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec SET = define(CommandGroup.GENERIC, "set", 3, "1.0.0", "")
             .flags(CommandFlag.WRITE)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec PUBLISH = define(CommandGroup.GENERIC, "publish", 3, "1.0.0", "")
             .flags(CommandFlag.MAY_REPLICATE)
-            .container().spec();
+            .container()
+            .spec();
     private static final CommandSpec EXEC = define(CommandGroup.GENERIC, "exec", 1, "1.0.0", "")
             .flags(CommandFlag.EXECUTES)
-            .container().spec();
+            .container()
+            .spec();
 
     private final PauseGate gate = new PauseGate();
 

@@ -18,7 +18,9 @@ final class LzfTest {
     void decompresses_literals_and_overlapping_copies() {
         // 'a', then 9 more from one byte back: 0 0x61 | 7<<5 9-2-7 0
         byte[] packed = HexFormat.of().parseHex("0061e00000");
-        assertThat(decompressed(packed, packed.length, packed.length)).asString().isEqualTo("aaaaaaaaaa");
+        assertThat(decompressed(packed, packed.length, packed.length))
+                .asString()
+                .isEqualTo("aaaaaaaaaa");
     }
 
     @Test

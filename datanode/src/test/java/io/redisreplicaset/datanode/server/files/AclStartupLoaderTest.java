@@ -19,7 +19,12 @@ final class AclStartupLoaderTest {
 
     private EngineUnderTest started(List<String> users, String... configuration) throws ConfigException {
         EngineUnderTest node = new EngineUnderTest(configuration);
-        AclStartupLoader.apply(node.core.env().settings(), node.core.env().log(), node.core.clientState().access(), ConfigText.parse("redis.conf", users), directory);
+        AclStartupLoader.apply(
+                node.core.env().settings(),
+                node.core.env().log(),
+                node.core.clientState().access(),
+                ConfigText.parse("redis.conf", users),
+                directory);
         return node;
     }
 

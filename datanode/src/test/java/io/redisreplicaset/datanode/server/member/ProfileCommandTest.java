@@ -38,7 +38,13 @@ final class ProfileCommandTest {
     void a_profile_may_be_longer_than_other_text() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
-        node.dependencies.replicaset = new ProfileCommand(new Member(), node.core.env().log(), node.core.diagnostics().runtimeChanges(), node.core.dataset().runtimeState(), node.core.clientState().access(), files)::run;
+        node.dependencies.replicaset = new ProfileCommand(
+                new Member(),
+                node.core.env().log(),
+                node.core.diagnostics().runtimeChanges(),
+                node.core.dataset().runtimeState(),
+                node.core.clientState().access(),
+                files)::run;
         ClientUnderTest coordinator = node.client();
         coordinator.client().loggedIn(InternalUser.OPERATOR.user());
         StringBuilder profile = new StringBuilder("serial 7\n");
@@ -55,7 +61,13 @@ final class ProfileCommandTest {
     void a_profile_replaces_runtime_changes_but_keeps_keyspace_events_that_it_does_not_change() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.env().settings());
-        node.dependencies.replicaset = new ProfileCommand(new Member(), node.core.env().log(), node.core.diagnostics().runtimeChanges(), node.core.dataset().runtimeState(), node.core.clientState().access(), files)::run;
+        node.dependencies.replicaset = new ProfileCommand(
+                new Member(),
+                node.core.env().log(),
+                node.core.diagnostics().runtimeChanges(),
+                node.core.dataset().runtimeState(),
+                node.core.clientState().access(),
+                files)::run;
         ClientUnderTest client = node.client();
         keep(node, "serial 1\nconfig notify-keyspace-events Kg\nuser app +get\n");
         client.send("CONFIG SET notify-keyspace-events Ex timeout 5 hz 20");

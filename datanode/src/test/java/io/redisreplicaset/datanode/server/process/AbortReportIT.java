@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.server.process;
-import io.redisreplicaset.datanode.server.NodeProcess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

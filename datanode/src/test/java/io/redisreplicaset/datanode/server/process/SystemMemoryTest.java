@@ -72,7 +72,8 @@ final class SystemMemoryTest {
     void a_backlog_that_does_not_fit_names_the_limit_to_raise() {
         EngineUnderTest node = new EngineUnderTest("repl-backlog-size 1000gb");
 
-        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
+        assertThatThrownBy(() -> SystemMemory.fit(
+                        node.core.env().settings(), node.core.env().log()))
                 .hasMessageStartingWith("repl-backlog-size: wanted at most ")
                 .hasMessageContaining("raise the memory limit (spec.resources.limits.memory");
     }
@@ -81,7 +82,8 @@ final class SystemMemoryTest {
     void a_member_whose_backlog_would_evict_every_key_is_refused() {
         EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
 
-        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
+        assertThatThrownBy(() -> SystemMemory.fit(
+                        node.core.env().settings(), node.core.env().log()))
                 .hasMessage(
                         "repl-backlog-size: wanted less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
     }

@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.server.process;
-import io.redisreplicaset.datanode.server.BuiltNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainDatagramPacket;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.BuiltNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,8 +49,8 @@ final class SystemdIT {
     /// @param isAbstract whether the socket is in Linux's abstract namespace instead of the file system
     @ParameterizedTest
     @CsvSource({"systemd, false", "auto, true"})
-    void the_node_stays_in_the_foreground_and_notifies_when_it_is_ready_and_when_it_stops(String mode, boolean isAbstract)
-            throws IOException, InterruptedException {
+    void the_node_stays_in_the_foreground_and_notifies_when_it_is_ready_and_when_it_stops(
+            String mode, boolean isAbstract) throws IOException, InterruptedException {
         String socket = isAbstract
                 ? "@" + UUID.randomUUID()
                 : directory.resolve("notify").toString();

@@ -64,6 +64,7 @@ final class MaxAgeClosePolicyTest {
 
         assertThat(policy.at(1, false, false)).isEqualTo(Stage.PASSES);
         assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS, false, true)).isEqualTo(Stage.PASSES);
-        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true)).isEqualTo(Stage.ENDS);
+        assertThat(policy.at(DrainClosePolicy.SUPERSEDED_NANOS + 1, false, true))
+                .isEqualTo(Stage.ENDS);
     }
 }

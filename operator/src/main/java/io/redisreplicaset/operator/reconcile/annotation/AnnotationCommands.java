@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.annotation;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -9,6 +8,7 @@ import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -146,8 +146,7 @@ public final class AnnotationCommands {
             if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(
-                    "Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused));
+            return Optional.of("Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused));
         }
     }
 }

@@ -1,8 +1,4 @@
 package io.redisreplicaset.operator.reconcile.annotation;
-import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.redisreplicaset.operator.api.Reason;
@@ -11,6 +7,10 @@ import io.redisreplicaset.operator.coordinator.NodeSave;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.VolumeSnapshots;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
+import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
@@ -29,7 +29,8 @@ public final class SnapshotCommand {
     static final String ANNOTATION = RedisReplicaSet.GROUP + "/volume-snapshot";
 
     private final SetReference reference;
-    private final OperatorEnvironment env; private final PvcReconciler pvcs;
+    private final OperatorEnvironment env;
+    private final PvcReconciler pvcs;
     private final SetRuntime runtime;
     private final AnnotationCommands commands;
     private final Runnable wake;
@@ -48,12 +49,14 @@ public final class SnapshotCommand {
 
     public SnapshotCommand(
             SetReference reference,
-            OperatorEnvironment env, PvcReconciler pvcs,
+            OperatorEnvironment env,
+            PvcReconciler pvcs,
             SetRuntime runtime,
             AnnotationCommands commands,
             Runnable wake) {
         this.reference = reference;
-        this.env = env; this.pvcs = pvcs;
+        this.env = env;
+        this.pvcs = pvcs;
         this.runtime = runtime;
         this.commands = commands;
         this.wake = wake;
@@ -86,7 +89,11 @@ public final class SnapshotCommand {
         fresh.thread = Thread.ofVirtual().name("snapshot-" + node.name()).start(() -> {
             try {
                 take(set, name, node);
-                emitEvent(Reason.VOLUME_SNAPSHOT_CREATED, name, "the node saved its data, and the snapshot was requested from the CSI driver", node);
+                emitEvent(
+                        Reason.VOLUME_SNAPSHOT_CREATED,
+                        name,
+                        "the node saved its data, and the snapshot was requested from the CSI driver",
+                        node);
             } catch (IOException | RuntimeException failed) {
                 emitEvent(Reason.VOLUME_SNAPSHOT_FAILED, name, ApiErrors.messageOf(failed), node);
             } catch (InterruptedException cancelled) {
@@ -101,8 +108,7 @@ public final class SnapshotCommand {
         if (!set.getSpec().persistence().enabled()) {
             throw new IllegalStateException("the set has no volumes, because spec.persistence.enabled is false");
         }
-        SnapshotStore store =
-                new SnapshotStore(env.client(), set.getMetadata().getNamespace());
+        SnapshotStore store = new SnapshotStore(env.client(), set.getMetadata().getNamespace());
         PvcName source = pvcs.of(set).current(SetIntent.ordinalOf(node.name()));
         GenericKubernetesResource snapshot = VolumeSnapshots.of(set, name, source);
         store.dryRunCreate(snapshot);

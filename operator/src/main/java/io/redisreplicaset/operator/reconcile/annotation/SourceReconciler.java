@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.annotation;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -11,6 +9,8 @@ import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.source.DesiredSource;
 import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -61,7 +61,8 @@ public final class SourceReconciler {
     /// @param stored the set as read uncached, because a cache may still show a removed command annotation
     /// @param isRefused whether the stored spec is invalid. New command annotations then wait, since they may be
     ///     meant for the source in that spec
-    public SourceSync.Result reconcile(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
+    public SourceSync.Result reconcile(
+            RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
         long generation = judged.getMetadata().getGeneration();
         if (!isRefused && stored.getMetadata().getGeneration() != generation) {
             // Skip this reconcile: the spec has changed since it was validated, and the command annotations may refer

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.backup;
-import io.redisreplicaset.operator.reconcile.kube.Warnings;
-import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,6 +25,8 @@ import io.redisreplicaset.operator.backup.JobOutcome;
 import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.Warnings;
+import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
 import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.backup;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.BackupPhase;
@@ -15,6 +13,8 @@ import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.backup.Retention;
 import io.redisreplicaset.operator.backup.Schedule;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,14 +26,16 @@ import org.jspecify.annotations.Nullable;
 /// Applies one replica set's backup schedule and retention, and reports its backup health. Confined to the reconcile
 /// thread.
 public final class BackupScheduleReconciler {
-    private final OperatorEnvironment env; private final Backups backupCache;
+    private final OperatorEnvironment env;
+    private final Backups backupCache;
 
     // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
     private @Nullable String cron;
     private Optional<Schedule> schedule = Optional.empty();
 
     public BackupScheduleReconciler(OperatorEnvironment env, Backups backupCache) {
-        this.env = env; this.backupCache = backupCache;
+        this.env = env;
+        this.backupCache = backupCache;
     }
 
     /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.

@@ -1,7 +1,4 @@
 package io.redisreplicaset.operator.reconcile.backup;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.BackupChoice;
@@ -14,6 +11,9 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.RestoreContainer;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.PodFailureReason;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -21,13 +21,17 @@ import java.util.Optional;
 
 /// Bootstraps a new replica set from a backup, and reports the restore's progress.
 public final class RestoreReconciler {
-    private final OperatorEnvironment env; private final SetPods setPods; private final Backups backupCache;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
+    private final Backups backupCache;
 
     /// The message of the last Event. Confined to the reconcile thread.
     private String lastMessage = "";
 
     public RestoreReconciler(OperatorEnvironment env, SetPods setPods, Backups backupCache) {
-        this.env = env; this.setPods = setPods; this.backupCache = backupCache;
+        this.env = env;
+        this.setPods = setPods;
+        this.backupCache = backupCache;
     }
 
     private RestorePlan plan(RedisReplicaSet set, RedisReplicaSetStatus status) {
@@ -120,7 +124,8 @@ public final class RestoreReconciler {
         return firstPod(set)
                 .flatMap(PodFailureReason::of)
                 .map(failure -> new Progress(Reason.RESTORE_BLOCKED, failure.sentence()))
-                .orElseGet(() -> new Progress(Reason.RESTORE_STARTED, "The first node is downloading and loading " + backup));
+                .orElseGet(() ->
+                        new Progress(Reason.RESTORE_STARTED, "The first node is downloading and loading " + backup));
     }
 
     private Optional<Pod> firstPod(RedisReplicaSet set) {

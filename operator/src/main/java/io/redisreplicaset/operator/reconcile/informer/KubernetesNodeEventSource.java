@@ -70,7 +70,8 @@ public final class KubernetesNodeEventSource extends AbstractEventSource<Node, R
     public void start() {
         super.start();
         if (isForbidden()) {
-            LOG.info("the operator has no permission to list Kubernetes nodes: their cordons and " + "taints are ignored");
+            LOG.info("the operator has no permission to list Kubernetes nodes: their cordons and "
+                    + "taints are ignored");
             return;
         }
         SharedIndexInformer<Node> fresh = client.nodes()
@@ -84,7 +85,9 @@ public final class KubernetesNodeEventSource extends AbstractEventSource<Node, R
         try {
             fresh.start().toCompletableFuture().get(INITIAL_LIST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException late) {
-            LOG.warn("listing Kubernetes nodes did not finish within {} s: continuing startup without them", INITIAL_LIST_TIMEOUT.toSeconds());
+            LOG.warn(
+                    "listing Kubernetes nodes did not finish within {} s: continuing startup without them",
+                    INITIAL_LIST_TIMEOUT.toSeconds());
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         }

@@ -1,7 +1,8 @@
 package io.redisreplicaset.operator.reconcile.kube;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.failure.PlainReason;
 import java.util.Set;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /// Interprets the errors of Kubernetes API requests.
 public final class ApiErrors {
@@ -9,7 +10,7 @@ public final class ApiErrors {
     /// range.
     private static final Set<Integer> LASTING_REFUSALS = Set.of(400, 403, 422, 500);
 
-private ApiErrors() {}
+    private ApiErrors() {}
 
     /// Returns the API server's error message, without the request and status details that the client library adds.
     public static String messageOf(Exception failure) {
@@ -23,5 +24,4 @@ private ApiErrors() {}
     public static boolean isLasting(KubernetesClientException refused) {
         return LASTING_REFUSALS.contains(refused.getCode());
     }
-
 }

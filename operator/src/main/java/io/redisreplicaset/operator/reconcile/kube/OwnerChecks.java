@@ -1,12 +1,14 @@
 package io.redisreplicaset.operator.reconcile.kube;
-import io.redisreplicaset.operator.desired.Ownership;
-import io.fabric8.kubernetes.api.model.OwnerReference;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Ownership;
 
 /// Checks, before a write, that a replica set owns the Kubernetes object or may adopt it.
-public final class OwnerChecks { private OwnerChecks() {}
+public final class OwnerChecks {
+    private OwnerChecks() {}
 
     /// Throws unless the set owns the object, or the object is an orphan with the set's labels. The caller's next
     /// write adopts such an orphan.
@@ -25,8 +27,8 @@ public final class OwnerChecks { private OwnerChecks() {}
                 .map(OwnerReference::getUid)
                 .anyMatch(setUid::equals);
         if (!isOurs) {
-            throw new IllegalStateException(
-                    object.getKind() + " " + object.getMetadata().getName() + " already exists and is not owned by this set");
+            throw new IllegalStateException(object.getKind() + " "
+                    + object.getMetadata().getName() + " already exists and is not owned by this set");
         }
     }
 
@@ -42,5 +44,4 @@ public final class OwnerChecks { private OwnerChecks() {}
             throw new IllegalStateException("the RedisReplicaSet was deleted");
         }
     }
-
 }

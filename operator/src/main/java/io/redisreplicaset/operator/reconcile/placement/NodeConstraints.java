@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

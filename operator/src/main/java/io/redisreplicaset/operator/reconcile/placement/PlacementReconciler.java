@@ -1,11 +1,4 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
-import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.Phase;
@@ -22,6 +15,13 @@ import io.redisreplicaset.operator.placement.LostMembers;
 import io.redisreplicaset.operator.placement.LostMembers.Decision;
 import io.redisreplicaset.operator.placement.Member;
 import io.redisreplicaset.operator.placement.Rebalancer;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
+import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.time.Duration;
@@ -48,7 +48,10 @@ public final class PlacementReconciler {
     /// How long a Kubernetes node must have been ready before a member is moved to it.
     private static final Duration MIN_HOST_READY_TIME = Duration.ofSeconds(15);
 
-    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcReconciler; private final KubernetesNodeEventSource kubernetesNodes;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
+    private final PvcReconciler pvcReconciler;
+    private final KubernetesNodeEventSource kubernetesNodes;
     private final BackgroundApiWrite writes;
     private final LostMembers lostMembers = new LostMembers();
     private final Rebalancer rebalancer = new Rebalancer();
@@ -58,8 +61,16 @@ public final class PlacementReconciler {
     private Instant nextChange = Instant.MAX;
     private Set<String> reported = Set.of();
 
-    public PlacementReconciler(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcReconciler, KubernetesNodeEventSource kubernetesNodes, BackgroundApiWrite writes) {
-        this.env = env; this.setPods = setPods; this.pvcReconciler = pvcReconciler; this.kubernetesNodes = kubernetesNodes;
+    public PlacementReconciler(
+            OperatorEnvironment env,
+            SetPods setPods,
+            PvcReconciler pvcReconciler,
+            KubernetesNodeEventSource kubernetesNodes,
+            BackgroundApiWrite writes) {
+        this.env = env;
+        this.setPods = setPods;
+        this.pvcReconciler = pvcReconciler;
+        this.kubernetesNodes = kubernetesNodes;
         this.writes = writes;
     }
 

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -9,6 +7,8 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.placement.Member;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,7 +63,9 @@ public final class PodMembers {
             Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<KubernetesNode>> hosts) {
         Optional<String> selected =
                 Optional.ofNullable(pvc.getMetadata().getAnnotations().get(SELECTED_NODE));
-        boolean isLost = selected.flatMap(hosts).map(KubernetesNode::isLost).orElseGet(() -> !schedulerMessageContains(pod, CORDONED));
+        boolean isLost = selected.flatMap(hosts)
+                .map(KubernetesNode::isLost)
+                .orElseGet(() -> !schedulerMessageContains(pod, CORDONED));
         return Optional.of(selected.map(name -> "Kubernetes node " + name).orElse("a Kubernetes node or zone"))
                 .filter(_ -> isLost);
     }

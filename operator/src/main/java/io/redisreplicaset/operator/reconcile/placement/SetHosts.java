@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import java.util.HashMap;
 import java.util.List;

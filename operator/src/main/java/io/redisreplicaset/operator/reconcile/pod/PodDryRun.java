@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;

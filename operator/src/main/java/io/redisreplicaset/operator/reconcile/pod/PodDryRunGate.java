@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Duration;
@@ -112,7 +112,8 @@ public final class PodDryRunGate {
                 .filter(known -> known.dryRunInputs().revision().equals(intent.revision()))
                 .map(known -> known.refusal().<Hold>map(Hold.Refused::new))
                 .orElse(Optional.of(new Hold.Undecided()));
-        return hold.map(why -> intent.with(intent.maintenance().withUpdateHeld(why))).orElse(intent);
+        return hold.map(why -> intent.with(intent.maintenance().withUpdateHeld(why)))
+                .orElse(intent);
     }
 
     private Optional<Answer> answered() {

@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -13,6 +12,7 @@ import io.redisreplicaset.operator.desired.PodDifference;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
@@ -54,7 +54,8 @@ public final class PodReconciler {
     /// @param tls the TLS setup for new pods
     /// @param reportedFailures the pod failures already reported, by pod UID; updated in place
     /// @return an error message for each pod update that the API server rejected
-    public List<String> reconcile(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> reportedFailures) {
+    public List<String> reconcile(
+            RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> reportedFailures) {
         // Process the master last. Pods may be marked outdated here, and if the master were briefly the only such pod,
         // the rolling update would restart it first.
         List<Pod> present = pods.of(set).stream()
@@ -75,7 +76,8 @@ public final class PodReconciler {
 
     private void reconcile(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
         if (isLost(set, pod)) {
-            reportRemoval(set, pod, "it is stuck terminating, and has no volume that the old process could still write to");
+            reportRemoval(
+                    set, pod, "it is stuck terminating, and has no volume that the old process could still write to");
             pods.forceDelete(pod);
         } else if (PodNodes.hasEnded(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
             reportRemoval(set, pod, "it has terminated: " + why(pod));

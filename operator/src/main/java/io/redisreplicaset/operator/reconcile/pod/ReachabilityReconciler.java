@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
-import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.reconcile.kube.BackgroundApiWrite;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
 import io.redisreplicaset.operator.topology.model.Reachability;
@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 /// Such a pod loses its role label, which removes it from `<set>-ro`, and is labelled unreachable, which removes it
 /// from `<set>-sentinel`. The planner restores the role label once the data node responds.
 public final class ReachabilityReconciler {
-    private final SetPods setPods; private final MasterEndpointSlices masterSlices;
+    private final SetPods setPods;
+    private final MasterEndpointSlices masterSlices;
     private final BackgroundApiWrite writes;
     private Instant nextChange = Instant.MAX;
 
     public ReachabilityReconciler(SetPods setPods, MasterEndpointSlices masterSlices, BackgroundApiWrite writes) {
-        this.setPods = setPods; this.masterSlices = masterSlices;
+        this.setPods = setPods;
+        this.masterSlices = masterSlices;
         this.writes = writes;
     }
 

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
-import io.redisreplicaset.operator.reconcile.informer.PodEventSource;
 
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
@@ -16,6 +14,8 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.informer.PodEventSource;
+import io.redisreplicaset.operator.reconcile.informer.PodWriteCache;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -78,7 +78,8 @@ public final class SetPods {
                         pod.getMetadata().getOwnerReferences().getFirst().getUid();
                 if (!present.hasOwnerReferenceFor(setUid)) {
                     throw new IllegalStateException(
-                            "Pod " + pod.getMetadata().getName() + " already exists and is not owned by this set", refused);
+                            "Pod " + pod.getMetadata().getName() + " already exists and is not owned by this set",
+                            refused);
                 }
             }
         }

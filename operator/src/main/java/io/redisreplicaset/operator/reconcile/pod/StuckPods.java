@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.kube.Warnings;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

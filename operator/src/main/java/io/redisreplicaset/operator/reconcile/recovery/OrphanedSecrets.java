@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.recovery;
-import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.reconcile.recovery;
-import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.reconcile.annotation.AnnotationCommands;
 import io.redisreplicaset.operator.resource.IntentReader;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,4 @@
 package io.redisreplicaset.operator.reconcile.recovery;
-import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
-import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
-import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
-import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,6 +15,13 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.PruneProtection;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
+import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
+import io.redisreplicaset.operator.reconcile.volume.SnapshotStore;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,13 +42,18 @@ public final class SetRecovery {
     /// The init container through which Velero's file system backup fills the volumes of a restored pod.
     private static final String VELERO_RESTORE = "restore-wait";
 
-    private final OperatorEnvironment env; private final SetPods setPods; private final MasterEndpointSlices masterSlices;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
+    private final MasterEndpointSlices masterSlices;
     private final KubernetesClient client;
     private final SetEventSources sources;
     private final NamedSecrets secrets;
 
-    public SetRecovery(OperatorEnvironment env, SetPods setPods, MasterEndpointSlices masterSlices, SetEventSources sources) {
-        this.env = env; this.setPods = setPods; this.masterSlices = masterSlices;
+    public SetRecovery(
+            OperatorEnvironment env, SetPods setPods, MasterEndpointSlices masterSlices, SetEventSources sources) {
+        this.env = env;
+        this.setPods = setPods;
+        this.masterSlices = masterSlices;
         this.client = env.client();
         this.sources = sources;
         this.secrets = new NamedSecrets(client, env.metrics());
@@ -291,8 +296,7 @@ public final class SetRecovery {
     }
 
     private StoredData cached(RedisReplicaSet set) {
-        return new StoredData(
-                set, sources.pvcs.getSecondaryResources(set), setPods.labelled(set));
+        return new StoredData(set, sources.pvcs.getSecondaryResources(set), setPods.labelled(set));
     }
 
     private StoredData live(RedisReplicaSet set) {

@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.recovery;
-import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,6 +7,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -10,6 +8,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and writes Secrets by name, because the operator has no permission to list or watch them.
 public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
-    public @Nullable
-    Secret read(RedisReplicaSet set, String name) {
+    public @Nullable Secret read(RedisReplicaSet set, String name) {
         // Treat an invalid Secret name as a missing Secret. The client would throw, and a typo in one ACL user's
         // `secretRef` must not fail the reconcile.
         return name.matches("[a-z0-9][a-z0-9.-]*")

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,6 +17,8 @@ import io.redisreplicaset.operator.profile.AclUser;
 import io.redisreplicaset.operator.profile.DesiredRuntimeConfig;
 import io.redisreplicaset.operator.profile.ProfileText;
 import io.redisreplicaset.operator.profile.RuntimeConfig;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -250,7 +250,8 @@ public final class SetSecrets implements ProfileStore {
     /// @param latest the CAs as PEM; empty for no TLS, or a blank string to keep the published ones
     public void offerTls(Optional<String> latest) {
         Map<String, String> publishedFiles = ofConnection == null ? Map.of() : TlsSecret.files(ofConnection);
-        authorities = latest.map(text -> text.isBlank() ? publishedFiles.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
+        authorities =
+                latest.map(text -> text.isBlank() ? publishedFiles.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
     }
 
     /// Sets the external address to publish in the connection Secret.

@@ -1,7 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -15,6 +12,9 @@ import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.ReconcilePredicate;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.Pem;
@@ -41,7 +41,8 @@ public final class TlsReconciler {
 
     private static final Duration REREAD_INVALID_AFTER = Duration.ofSeconds(5);
 
-    private final OperatorEnvironment env; private final SetPods setPods;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
     private final TlsSecrets secrets;
 
     private RedisReplicaSet readFor;
@@ -49,7 +50,8 @@ public final class TlsReconciler {
     private Optional<TlsReport> report = Optional.empty();
 
     public TlsReconciler(RedisReplicaSet set, OperatorEnvironment env, SetPods setPods) {
-        this.env = env; this.setPods = setPods;
+        this.env = env;
+        this.setPods = setPods;
         this.secrets = new TlsSecrets(new NamedSecrets(env.client(), env.metrics()));
         this.readFor = set;
     }
@@ -63,8 +65,7 @@ public final class TlsReconciler {
     /// plaintext.
     public Optional<SSLContext> contextFor(RedisReplicaSet set, String node) {
         return secrets.context()
-                .filter(_ -> setPods
-                        .of(set, node)
+                .filter(_ -> setPods.of(set, node)
                         .filter(pod -> TlsSetup.of(pod).mode().compareTo(TlsMode.PREFERRED) >= 0)
                         .isPresent());
     }

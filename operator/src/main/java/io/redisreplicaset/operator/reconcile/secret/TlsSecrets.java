@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -8,6 +7,7 @@ import io.redisreplicaset.operator.api.TlsSpec;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.tls.CertificateRules;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;

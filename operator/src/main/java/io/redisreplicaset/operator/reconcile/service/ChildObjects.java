@@ -1,13 +1,9 @@
 package io.redisreplicaset.operator.reconcile.service;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
-import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -25,6 +21,9 @@ import io.redisreplicaset.operator.desired.NodeServices;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.SetNetworkPolicy;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,8 +44,6 @@ public final class ChildObjects {
 
     /// The annotation that holds a hash of the last applied state.
     static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
-
-    
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -146,13 +143,10 @@ public final class ChildObjects {
             if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
+            return Optional.of(
+                    object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
         }
     }
-
-
-
-
 
     private <T extends HasMetadata> void apply(
             T wanted, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
@@ -192,10 +186,6 @@ public final class ChildObjects {
                 && ObjectDrift.isSubset(
                         tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
     }
-
-
-
-
 
     private static JsonNode tree(String json) {
         try {

@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.service;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,6 +12,7 @@ import io.redisreplicaset.operator.desired.MasterEndpointSlice;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -81,7 +81,8 @@ public final class MasterEndpointSlices {
             // The cache is stale: another writer updated, created or deleted the EndpointSlice.
             present = Optional.ofNullable(client.resource(wanted).get());
         }
-        throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " could not be updated after " + TRIES + " conflicts with another writer");
+        throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName()
+                + " could not be updated after " + TRIES + " conflicts with another writer");
     }
 
     /// Returns the desired EndpointSlice with the user's labels and annotations left as they are.

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.service;
-import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -18,6 +16,8 @@ import io.redisreplicaset.operator.desired.MasterEndpointSlice;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.UserMetadata;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;

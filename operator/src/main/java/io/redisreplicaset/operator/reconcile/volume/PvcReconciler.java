@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.volume;
-import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -17,6 +16,7 @@ import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -231,11 +231,14 @@ public final class PvcReconciler {
         Map<String, Object> patch = Map.of(
                 "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
                 "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
-        Optional<PersistentVolumeClaim> existingPvc = sources.pvcs.get(
-                new ResourceID(growth.pvc(), set.getMetadata().getNamespace()));
+        Optional<PersistentVolumeClaim> existingPvc =
+                sources.pvcs.get(new ResourceID(growth.pvc(), set.getMetadata().getNamespace()));
         List<String> refusals = new ArrayList<>();
         if (existingPvc.isPresent() && change(existingPvc.get(), patch, refusals::add)) {
-            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.pvc() + " is being resized to " + growth.size());
+            events.emit(
+                    SetReference.of(set),
+                    Reason.VOLUME_RESIZING,
+                    growth.pvc() + " is being resized to " + growth.size());
         }
         return refusals;
     }

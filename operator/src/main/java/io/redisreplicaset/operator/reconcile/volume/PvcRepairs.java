@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.volume;
-import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -7,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.PvcRequest;
+import io.redisreplicaset.operator.reconcile.pod.PodNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

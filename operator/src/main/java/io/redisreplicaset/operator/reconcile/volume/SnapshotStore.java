@@ -48,8 +48,8 @@ public record SnapshotStore(KubernetesClient client, String namespace) {
             throw new IllegalStateException(field + "a VolumeSnapshot of the namespace " + namespace + ", got " + name);
         }
         return SetIdentity.on(snapshot)
-                .orElseThrow(() -> new IllegalStateException(
-                        field + "one with the annotation " + SetIdentity.ANNOTATION + " of its source PVC, got " + name));
+                .orElseThrow(() -> new IllegalStateException(field + "one with the annotation " + SetIdentity.ANNOTATION
+                        + " of its source PVC, got " + name));
     }
 
     private NonNamespaceOperation<

@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.volume;
-import io.redisreplicaset.operator.reconcile.pod.SetPods;
-import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,6 +6,8 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.pod.SetPods;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.ClusterView;
@@ -16,12 +16,16 @@ import java.util.Optional;
 
 /// Expands and repairs the PVCs of one replica set, following its [VolumePlan]. Confined to the reconcile thread.
 public final class VolumeExpansionReconciler {
-    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcReconciler;
+    private final OperatorEnvironment env;
+    private final SetPods setPods;
+    private final PvcReconciler pvcReconciler;
     private Optional<VolumePlan> plan = Optional.empty();
     private List<VolumePlan.Finding> reported = List.of();
 
     public VolumeExpansionReconciler(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcReconciler) {
-        this.env = env; this.setPods = setPods; this.pvcReconciler = pvcReconciler;
+        this.env = env;
+        this.setPods = setPods;
+        this.pvcReconciler = pvcReconciler;
     }
 
     /// Recomputes the volume expansion plan from the observed state.
@@ -31,8 +35,7 @@ public final class VolumeExpansionReconciler {
         if (!set.getSpec().persistence().enabled()) {
             return status;
         }
-        VolumePlan seen =
-                new VolumePlan(set.getSpec().persistence(), pvcReconciler.volumes(set, view));
+        VolumePlan seen = new VolumePlan(set.getSpec().persistence(), pvcReconciler.volumes(set, view));
         plan = Optional.of(seen);
         return status.toBuilder()
                 .condition(seen.condition(view.now(), set.getMetadata().getGeneration()))

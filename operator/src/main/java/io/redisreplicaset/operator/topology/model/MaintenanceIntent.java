@@ -19,8 +19,11 @@ public record MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<St
     }
 
     public MaintenanceIntent withUpdateHeld(RolloutGates.Hold why) {
-        RolloutGates held =
-                new RolloutGates(rolloutGates.masterIsApproved(), rolloutGates.stabilization(), rolloutGates.maxLagBytes(), Optional.of(why));
+        RolloutGates held = new RolloutGates(
+                rolloutGates.masterIsApproved(),
+                rolloutGates.stabilization(),
+                rolloutGates.maxLagBytes(),
+                Optional.of(why));
         return new MaintenanceIntent(maxFanOut, held, fencedNodes, hibernated);
     }
 }

@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.VoterGroup;
-import io.redisreplicaset.operator.topology.model.SetIntent;
 
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 
 /// Restarts a data node that stays in one command past the busy timeout.

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
+
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.Deadlines;
-
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.util.List;
 
 /// Starts a new set that has custom configuration with one canary data node, and creates the others once it responds.
@@ -33,8 +33,7 @@ final class CanaryStart {
                 .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
                 .filter(node -> (node.failure().isPresent() || node.address().isEmpty()) && !node.deleting())
                 .filter(node -> !node.revision().equals(view.intent().revision()))
-                .<Action>map(node ->
-                        new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
+                .<Action>map(node -> new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.VoterGroup;
 
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.Optional;
 
 /// A planner's request for a change that needs a new epoch, which only the failover state machine may execute.

@@ -1,15 +1,15 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.RuntimeChanges;
-import io.redisreplicaset.operator.topology.model.SetIntent;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RuntimeChanges;
+import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +53,7 @@ public final class ObservedChanges {
         NodeStatus then = seen.status();
         List<Action.Emit> events = new ArrayList<>();
         if (!then.nodeId().equals(now.nodeId())) {
-            events.add(Action.emit(
-                    Reason.NODE_REPLACED, name + " has a new disk and needs a full sync", name));
+            events.add(Action.emit(Reason.NODE_REPLACED, name + " has a new disk and needs a full sync", name));
         } else if (!then.runId().equals(now.runId()) && !seen.wasLeaving()) {
             events.add(Action.emit(
                     Reason.NODE_RESTARTED,

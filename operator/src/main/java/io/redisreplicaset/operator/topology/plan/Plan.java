@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.Action;
 
+import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.topology.plan;
+
+import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.Voter;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-
 import java.util.Comparator;
 import java.util.Optional;
 

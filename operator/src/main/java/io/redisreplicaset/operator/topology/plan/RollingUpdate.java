@@ -1,16 +1,16 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.SetRecord;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
-import io.redisreplicaset.operator.topology.model.Voter;
-import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,16 +1,16 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.model.Address;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.KubernetesNodes;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.VoterGroup;
-import io.redisreplicaset.operator.topology.model.SetIntent;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -104,7 +104,8 @@ public final class TopologyPlanner {
     private static List<Action> follow(
             ObservedNode node, NodeStatus status, long epoch, String upstream, Address address) {
         boolean isStaleMaster = status.role() == NodeRole.MASTER && status.epoch() < epoch;
-        boolean hasDesiredUpstream = status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
+        boolean hasDesiredUpstream =
+                status.link().upstream().equals(Optional.of(address.toString())) && status.epoch() >= epoch;
         boolean mayFollow = status.promisedEpoch() <= epoch && (status.role() != NodeRole.MASTER || isStaleMaster);
         if (!mayFollow || (status.role() == NodeRole.REPLICA && hasDesiredUpstream)) {
             return List.of();
@@ -114,11 +115,14 @@ public final class TopologyPlanner {
         if (isStaleMaster) {
             actions.add(Action.emit(
                     Reason.STALE_MASTER_DEMOTED,
-                    node.name() + " was a stale master of epoch " + status.epoch() + "; demoting it to a replica of " + upstream,
+                    node.name() + " was a stale master of epoch " + status.epoch() + "; demoting it to a replica of "
+                            + upstream,
                     node.name()));
         } else if (!status.link().upstream().equals(Optional.of(address.toString()))) {
-            actions.add(
-                    Action.emit(Reason.REPLICA_REPOINTED, node.name() + " is configured to replicate from " + upstream, node.name()));
+            actions.add(Action.emit(
+                    Reason.REPLICA_REPOINTED,
+                    node.name() + " is configured to replicate from " + upstream,
+                    node.name()));
         }
         return actions;
     }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

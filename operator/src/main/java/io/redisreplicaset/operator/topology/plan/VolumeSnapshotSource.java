@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.topology.plan;
+
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
-
 import java.util.Comparator;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.NodeStatus;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.model.VoterGroup;
-import io.redisreplicaset.operator.topology.model.Voter;
-import io.redisreplicaset.operator.topology.model.SetIntent;
 
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.SetIntent;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.reconcile.informer;
-import io.redisreplicaset.operator.reconcile.TestPods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.redisreplicaset.operator.reconcile.TestPods;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

@@ -23,8 +23,7 @@ final class BackgroundApiWriteTest {
             () -> now, new Obstacles(() -> now, reported::add, () -> {}).source("work"), wakes::incrementAndGet);
 
     @Test
-    void a_hanging_write_runs_once_in_the_background_and_then_requests_a_reconcile()
-            throws InterruptedException {
+    void a_hanging_write_runs_once_in_the_background_and_then_requests_a_reconcile() throws InterruptedException {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
 
         apiWrite.run(set(1), answer::join);

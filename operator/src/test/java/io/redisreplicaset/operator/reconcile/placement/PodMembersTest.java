@@ -1,6 +1,4 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.placement.Member;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
+import io.redisreplicaset.operator.reconcile.volume.MemberPvcs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.placement;
-import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.reconcile.informer.KubernetesNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

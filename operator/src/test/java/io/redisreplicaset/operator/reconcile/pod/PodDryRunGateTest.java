@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.resource.Obstacle;
-import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.RolloutGates.Hold;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

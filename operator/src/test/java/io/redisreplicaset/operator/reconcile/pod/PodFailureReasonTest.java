@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.TestPods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.redisreplicaset.operator.reconcile.TestPods;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,8 @@ final class PodFailureReasonTest {
 
             assertThat(PodFailureReason.of(pod))
                     .contains(new NodeFailure(
-                            "cache-1 cannot restore the backup: it exited with code 1: a.rdb: No such file or" + " directory",
+                            "cache-1 cannot restore the backup: it exited with code 1: a.rdb: No such file or"
+                                    + " directory",
                             true));
         }
     }

@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.TestPods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
+import io.redisreplicaset.operator.reconcile.TestPods;
 import io.redisreplicaset.operator.topology.model.Address;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

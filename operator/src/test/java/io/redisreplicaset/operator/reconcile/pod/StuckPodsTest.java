@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.reconcile.pod;
-import io.redisreplicaset.operator.reconcile.TestPods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.reconcile.TestPods;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -55,8 +55,7 @@ final class RetainedVolumesTest {
 
         assertThat(SetIdentity.of(set)).isEqualTo("old");
         assertThat(inheritance(set, List.of(pvc("data-vault-0", "old")))).isEqualTo(new RetainedVolumes.Nothing());
-        assertThat(inheritance(set, List.of(pvc("data-vault-0", "older"))))
-                .isInstanceOf(RetainedVolumes.Blocked.class);
+        assertThat(inheritance(set, List.of(pvc("data-vault-0", "older")))).isInstanceOf(RetainedVolumes.Blocked.class);
     }
 
     @Test
@@ -86,7 +85,8 @@ final class RetainedVolumesTest {
         assertThat(inheritance(restoring, List.of(pvc("data-vault-1", "old"))))
                 .isEqualTo(new RetainedVolumes.Volumes("old"));
         assertThat(inheritance(
-                        restoring, List.of(pvc("data-vault-0", restoring.getMetadata().getUid()))))
+                        restoring,
+                        List.of(pvc("data-vault-0", restoring.getMetadata().getUid()))))
                 .isEqualTo(new RetainedVolumes.Nothing());
     }
 

@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.FakeSecrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.time.Instant;
 import java.util.Arrays;
@@ -96,6 +96,8 @@ final class SetSecretsTest {
         List<String> reported = secrets.refresh(set);
 
         assertThat(secrets.isPublished()).isTrue();
-        assertThat(reported).containsExactly("Secret cache-connection is not owned by this set, so the password is not written" + " to it");
+        assertThat(reported)
+                .containsExactly(
+                        "Secret cache-connection is not owned by this set, so the password is not written" + " to it");
     }
 }

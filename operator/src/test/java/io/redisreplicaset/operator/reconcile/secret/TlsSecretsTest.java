@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.reconcile.secret;
-import io.redisreplicaset.operator.reconcile.FakeSecrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.TestCertificates;
@@ -124,7 +124,8 @@ final class TlsSecretsTest {
         foreign.getMetadata().setLabels(Map.of());
         api.stored.put("cache-tls-ca", foreign);
 
-        assertThat(readByANewOperator(OWN, NOW).refusal()).contains("Secret cache-tls-ca already exists and is not owned by this set");
+        assertThat(readByANewOperator(OWN, NOW).refusal())
+                .contains("Secret cache-tls-ca already exists and is not owned by this set");
         assertThat(api.stored).containsOnly(Map.entry("cache-tls-ca", foreign));
     }
 

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.reconcile.service;
-import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import org.junit.jupiter.api.Test;
 
 final class ChildObjectsTest {

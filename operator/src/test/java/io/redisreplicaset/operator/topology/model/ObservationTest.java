@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,10 @@ final class ObservationTest {
     @Test
     void the_serving_master_is_the_recorded_one_that_says_so_itself() {
         assertThat(SetFixture.running(3).view().servingMaster()).isPresent();
-        assertThat(SetFixture.running(3).with(0, node -> node.promised(2)).view().servingMaster())
+        assertThat(SetFixture.running(3)
+                        .with(0, node -> node.promised(2))
+                        .view()
+                        .servingMaster())
                 .isEmpty();
         assertThat(SetFixture.running(3).with(0, node -> node.epoch = 2).view().servingMaster())
                 .isEmpty();

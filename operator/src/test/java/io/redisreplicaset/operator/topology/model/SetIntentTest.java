@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.topology.model;
-import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.topology.SetFixture;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

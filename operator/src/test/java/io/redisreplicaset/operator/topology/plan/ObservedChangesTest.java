@@ -1,14 +1,14 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.Attempt;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
-import io.redisreplicaset.operator.resource.ViewFixture;
 import io.redisreplicaset.operator.resource.ObservedNodeBuilder;
+import io.redisreplicaset.operator.resource.ViewFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,8 @@ final class ObservedChangesTest {
         observe(ObservedNodeBuilder.replica(1));
 
         assertThat(observe(ObservedNodeBuilder.replica(1).failing("could not apply 'hset' of its master")))
-                .containsExactly("ReplicationFailed cache-1: cache-1 could not apply 'hset' of its master; it " + "needs a full sync");
+                .containsExactly("ReplicationFailed cache-1: cache-1 could not apply 'hset' of its master; it "
+                        + "needs a full sync");
         assertThat(observe(ObservedNodeBuilder.replica(1).failing("could not apply 'hset' of its master")))
                 .isEmpty();
         assertThat(observe(ObservedNodeBuilder.replica(1))).isEmpty();
@@ -51,7 +52,8 @@ final class ObservedChangesTest {
                         + " the next failover or switchover drops that. To keep the change, put it into spec.config:"
                         + " 'timeout'");
 
-        ObservedNodeBuilder changed = ObservedNodeBuilder.master(0).changedAtRuntime(List.of("hz", "timeout"), List.of("app\u001b[2J"));
+        ObservedNodeBuilder changed =
+                ObservedNodeBuilder.master(0).changedAtRuntime(List.of("hz", "timeout"), List.of("app\u001b[2J"));
         assertThat(observe(changed))
                 .singleElement()
                 .asString()
@@ -99,8 +101,7 @@ final class ObservedChangesTest {
         observe(ObservedNodeBuilder.replica(1));
 
         assertThat(observe(ObservedNodeBuilder.replica(1).inProcess(2).notIntact()))
-                .containsExactly(
-                        "NodeRestarted cache-1: cache-1 has restarted, and may have lost writes");
+                .containsExactly("NodeRestarted cache-1: cache-1 has restarted, and may have lost writes");
     }
 
     @Test
@@ -170,7 +171,9 @@ final class ObservedChangesTest {
                 0,
                 ViewFixture.NOW);
 
-        assertThat(observe(ViewFixture.of(ObservedNodeBuilder.master(0).fenced(2)).with(attempt))).isEmpty();
+        assertThat(observe(
+                        ViewFixture.of(ObservedNodeBuilder.master(0).fenced(2)).with(attempt)))
+                .isEmpty();
     }
 
     @Test
@@ -195,15 +198,21 @@ final class ObservedChangesTest {
 
     @Test
     void a_running_full_sync_is_reported_with_its_upstream() {
-        assertThat(states(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1).inFullSync(), ObservedNodeBuilder.replica(2)))
+        assertThat(states(
+                        ObservedNodeBuilder.master(0),
+                        ObservedNodeBuilder.replica(1).inFullSync(),
+                        ObservedNodeBuilder.replica(2)))
                 .containsExactly("NodeResyncing cache-1: cache-1 is doing a full sync from cache-0");
-        assertThat(states(ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)))
+        assertThat(states(
+                        ObservedNodeBuilder.master(0), ObservedNodeBuilder.replica(1), ObservedNodeBuilder.replica(2)))
                 .isEmpty();
     }
 
     @Test
     void a_disk_that_fails_is_named_as_long_as_it_does() {
-        assertThat(states(ObservedNodeBuilder.master(0).withDiskError("No space left on device"), ObservedNodeBuilder.replica(1)))
+        assertThat(states(
+                        ObservedNodeBuilder.master(0).withDiskError("No space left on device"),
+                        ObservedNodeBuilder.replica(1)))
                 .containsExactly("DiskFailing cache-0: The disk of cache-0 fails: No space left on device");
     }
 
@@ -215,7 +224,8 @@ final class ObservedChangesTest {
 
     @Test
     void scaling_is_reported() {
-        assertThat(ObservedChanges.ofScale(ViewFixture.intent(3), ViewFixture.intent(3))).isEmpty();
+        assertThat(ObservedChanges.ofScale(ViewFixture.intent(3), ViewFixture.intent(3)))
+                .isEmpty();
         assertThat(format(ObservedChanges.ofScale(ViewFixture.intent(3), ViewFixture.intent(5))))
                 .containsExactly("ScaledUp : Scaling from 3 to 5 nodes");
         assertThat(format(ObservedChanges.ofScale(ViewFixture.intent(5), ViewFixture.intent(3))))

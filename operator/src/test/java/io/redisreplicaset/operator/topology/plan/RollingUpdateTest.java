@@ -1,16 +1,16 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.RolloutGates;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.Deadlines;
-import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MaintenanceIntent;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RolloutGates;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,8 @@ final class RollingUpdateTest {
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        "cache-2 could not apply 'hset' of its master: unknown command 'HSET'; the update" + " is halted until this is fixed",
+                        "cache-2 could not apply 'hset' of its master: unknown command 'HSET'; the update"
+                                + " is halted until this is fixed",
                         "cache-2"));
     }
 

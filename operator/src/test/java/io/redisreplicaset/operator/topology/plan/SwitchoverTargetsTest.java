@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.Activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Activity;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

@@ -1,18 +1,18 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.RejectedCommand;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.RejectedCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

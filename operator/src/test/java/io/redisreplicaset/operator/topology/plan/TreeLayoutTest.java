@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.model.KubernetesNodes;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.ClusterView;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.TopologyType;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.KubernetesNodes;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.ObservedNode;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.SetFixture;
-import io.redisreplicaset.operator.topology.model.Voter;
-import io.redisreplicaset.operator.topology.model.Deadlines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.TopologyType;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.Voter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.topology.plan;
-import io.redisreplicaset.operator.topology.model.MasterRecord;
-import io.redisreplicaset.operator.topology.NodeFixture;
-import io.redisreplicaset.operator.topology.model.Voter;
-import io.redisreplicaset.operator.topology.model.VoterGroup;
-import io.redisreplicaset.operator.topology.SetFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.command.family.acl;
-import io.redisreplicaset.datanode.command.Command;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
@@ -17,12 +16,13 @@ import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.Rules;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
+import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -62,8 +62,7 @@ public final class AclCommands {
                 .sub(
                         named("dryrun", -4, "7.0.0", "Checks whether a user may run a command, without running it.")
                                 .arguments("username command [arg...]")
-                                .help(
-                                        "<username> <command> [<arg> ...]")
+                                .help("<username> <command> [<arg> ...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::dryRun)
@@ -77,8 +76,7 @@ public final class AclCommands {
                 .sub(
                         named("genpass", -2, "6.0.0", "Returns a secure random password, of 256 bits by default.")
                                 .arguments("[bits:integer]")
-                                .help(
-                                        "[<bits>]")
+                                .help("[<bits>]")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE),
                         AclCommands::newPassword)
@@ -295,7 +293,8 @@ public final class AclCommands {
     }
 
     private static @Nullable CommandSpec command(CommandTable commands, Request request) {
-        Command command = commands.find(request); CommandSpec spec = command == null ? null : command.spec();
+        Command command = commands.find(request);
+        CommandSpec spec = command == null ? null : command.spec();
         return spec == null || spec.subcommands().isEmpty() || request.count() == 1
                 ? spec
                 : spec.subcommands().get(Ascii.lowerCase(request.text(1)));

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.command.family.acl;
 
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.List;
 
 /// Restricts ACL SETUSER and ACL DELUSER on a replica set member. A client may add local users, but may not change

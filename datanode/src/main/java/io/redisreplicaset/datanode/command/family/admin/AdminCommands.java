@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
@@ -14,12 +14,12 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
@@ -63,12 +63,22 @@ public final class AdminCommands {
                 .flags(WRITE, FAST)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::swapDb));
-        table.add(define(CommandGroup.SERVER, "time", 1, "2.6.0", "Returns the server's Unix time in seconds and microseconds.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "time",
+                        1,
+                        "2.6.0",
+                        "Returns the server's Unix time in seconds and microseconds.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
                 .runs(AdminCommands::time));
-        table.add(define(CommandGroup.SERVER, "save", 1, "1.0.0", "Writes an RDB file, blocking all clients until it is done.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "save",
+                        1,
+                        "1.0.0",
+                        "Writes an RDB file, blocking all clients until it is done.")
                 .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> {
@@ -84,7 +94,12 @@ public final class AdminCommands {
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
-        table.add(define(CommandGroup.SERVER, "lastsave", 1, "1.0.0", "Returns the Unix time at which an RDB save last succeeded.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "lastsave",
+                        1,
+                        "1.0.0",
+                        "Returns the Unix time at which an RDB save last succeeded.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)

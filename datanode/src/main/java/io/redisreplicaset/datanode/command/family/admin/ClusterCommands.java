@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
@@ -10,12 +10,12 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOAD
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 /// CLUSTER and related commands. All return Redis's "cluster support disabled" error, by which clients detect a
 /// non-cluster server.

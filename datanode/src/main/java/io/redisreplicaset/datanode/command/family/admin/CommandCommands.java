@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -84,7 +84,11 @@ final class CommandCommands {
                                 .categories(Category.CONNECTION),
                         in -> getKeys(in, false))
                 .sub(
-                        named("getkeysandflags", -4, "7.0.0", "Returns the key arguments of a command, with their access flags.")
+                        named(
+                                        "getkeysandflags",
+                                        -4,
+                                        "7.0.0",
+                                        "Returns the key arguments of a command, with their access flags.")
                                 .help("<full-command>")
                                 .complexity("O(N)")
                                 .flags(LOADING, STALE)

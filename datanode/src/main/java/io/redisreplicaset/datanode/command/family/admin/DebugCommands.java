@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FOR_TEST_SCRIPTS;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ValueType;
@@ -43,11 +43,12 @@ final class DebugCommands {
     private DebugCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SERVER, "debug", -2, "1.0.0", "Inspects the server and injects faults, for tests.")
-                .internal()
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, FOR_TEST_SCRIPTS)
-                .declaredBy(MemberDebug::declaration)
-                .runs(DebugCommands::run));
+        table.add(
+                define(CommandGroup.SERVER, "debug", -2, "1.0.0", "Inspects the server and injects faults, for tests.")
+                        .internal()
+                        .flags(ADMIN, NOSCRIPT, LOADING, STALE, FOR_TEST_SCRIPTS)
+                        .declaredBy(MemberDebug::declaration)
+                        .runs(DebugCommands::run));
     }
 
     private static void run(Invocation in) {

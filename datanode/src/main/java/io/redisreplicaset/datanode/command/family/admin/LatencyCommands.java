@@ -1,22 +1,22 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.LatencyMonitor.Events;
 import io.redisreplicaset.datanode.command.LatencyMonitor.Spike;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,11 @@ final class LatencyCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::graph)
                 .sub(
-                        named("history", 3, "2.8.13", "Returns the recent latency spikes of an event, as Unix time and milliseconds.")
+                        named(
+                                        "history",
+                                        3,
+                                        "2.8.13",
+                                        "Returns the recent latency spikes of an event, as Unix time and milliseconds.")
                                 .arguments("event")
                                 .help("<event>")
                                 .complexity("O(1)")
@@ -69,10 +73,13 @@ final class LatencyCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::reset)
                 .sub(
-                        named("histogram", -2, "7.0.0", "Returns a cumulative latency histogram per command, in microseconds.")
+                        named(
+                                        "histogram",
+                                        -2,
+                                        "7.0.0",
+                                        "Returns a cumulative latency histogram per command, in microseconds.")
                                 .arguments("['COMMAND'...]")
-                                .help(
-                                        "[COMMAND ...]")
+                                .help("[COMMAND ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),

@@ -56,12 +56,12 @@ final class LatencyDoctor {
             case LatencyMonitor.EXPIRY ->
                 List.of("Many keys expire at the same moment. Add random jitter to their TTLs.");
             case LatencyMonitor.EVICTION ->
-                List.of(
-                        "A lot of data had to be evicted at once. Look for writes of large values, or for" + " a maxmemory that was lowered,"
-                                + " and see maxmemory-eviction-tenacity.");
+                List.of("A lot of data had to be evicted at once. Look for writes of large values, or for"
+                        + " a maxmemory that was lowered," + " and see maxmemory-eviction-tenacity.");
             case "fast-command" ->
-                List.of(
-                        "Even fast commands were slow: the process was starved of CPU, or its memory was " + "swapped out. Check the machine's load, the container's limits and other " + "workloads on the machine.");
+                List.of("Even fast commands were slow: the process was starved of CPU, or its memory was "
+                        + "swapped out. Check the machine's load, the container's limits and other "
+                        + "workloads on the machine.");
             default -> List.of(slowLogAdvice(node));
         };
     }
@@ -73,6 +73,7 @@ final class LatencyDoctor {
             return "Commands were slow, but the slow log may miss them. Run CONFIG SET " + "slowlog-log-slower-than "
                     + Math.max(1, thresholdMillis) * 1000 + ".";
         }
-        return "SLOWLOG GET shows which commands were slow. Request less at once: use SCAN " + "instead of KEYS, and read large values in parts.";
+        return "SLOWLOG GET shows which commands were slow. Request less at once: use SCAN "
+                + "instead of KEYS, and read large values in parts.";
     }
 }

@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -21,7 +21,12 @@ final class MemoryCommands {
     private MemoryCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SERVER, "memory", -2, "4.0.0", "Reports the memory usage of keys and of the server.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "memory",
+                        -2,
+                        "4.0.0",
+                        "Reports the memory usage of keys and of the server.")
                 .sub(
                         named("doctor", 2, "4.0.0", "Diagnoses memory problems and suggests fixes.")
                                 .help("")
@@ -90,7 +95,7 @@ final class MemoryCommands {
     }
 
     private static String allocator(MemoryUsage memoryUsage) {
-        return "allocated: " + memoryUsage.allocated() + "\nactive: " + memoryUsage.active() + "\nresident: " + memoryUsage.resident()
-                + "\n";
+        return "allocated: " + memoryUsage.allocated() + "\nactive: " + memoryUsage.active() + "\nresident: "
+                + memoryUsage.resident() + "\n";
     }
 }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.family.admin;
 
-import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.stats.MemoryUsage;
 import io.redisreplicaset.datanode.config.Directives;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,16 +44,18 @@ final class MemoryDoctor {
                     + "; if that finds no key to evict, writes get -OOM.");
         }
         if (MemoryUsage.ratio(memoryUsage.peak(), memoryUsage.used()) > HIGH_PEAK_RATIO) {
-            findings.add("At its peak the node used " + memoryUsage.peak() / MB + " MB, and now " + memoryUsage.used() / MB
-                    + " MB. Free memory is returned to the OS gradually while no snapshot is running.");
+            findings.add(
+                    "At its peak the node used " + memoryUsage.peak() / MB + " MB, and now " + memoryUsage.used() / MB
+                            + " MB. Free memory is returned to the OS gradually while no snapshot is running.");
         }
         if (isWaste(memoryUsage.active(), memoryUsage.allocated())) {
             findings.add("Fragmentation wastes " + (memoryUsage.active() - memoryUsage.allocated()) / MB
-                    + " MB, left by deleted and replaced values. The node defragments in the " + "background; MEMORY PURGE starts that now.");
+                    + " MB, left by deleted and replaced values. The node defragments in the "
+                    + "background; MEMORY PURGE starts that now.");
         }
         if (isWaste(memoryUsage.resident(), memoryUsage.active())) {
-            findings.add(
-                    (memoryUsage.resident() - memoryUsage.active()) / MB + " MB are free but not yet returned to the OS.");
+            findings.add((memoryUsage.resident() - memoryUsage.active()) / MB
+                    + " MB are free but not yet returned to the OS.");
         }
         if (memoryUsage.replicas() > MIN_WASTE) {
             findings.add("Replica output buffers hold " + memoryUsage.replicas() / MB
@@ -64,7 +66,9 @@ final class MemoryDoctor {
                     + " MB of replies and messages: CLIENT LIST shows the amount per client (omem).");
         }
         if (node.scripts().cache().size() > MANY_SCRIPTS) {
-            findings.add(node.scripts().cache().size() + " scripts are cached. Pass values through KEYS and ARGV instead of generating a " + "script for each call.");
+            findings.add(node.scripts().cache().size()
+                    + " scripts are cached. Pass values through KEYS and ARGV instead of generating a "
+                    + "script for each call.");
         }
         return findings;
     }

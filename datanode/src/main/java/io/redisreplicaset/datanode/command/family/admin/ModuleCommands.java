@@ -1,23 +1,24 @@
 package io.redisreplicaset.datanode.command.family.admin;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOADING;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 /// MODULE: modules are not supported, but tools call MODULE LIST to detect a server's features.
 final class ModuleCommands {
     private ModuleCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SERVER, "module", -2, "4.0.0", "Module commands; this server cannot load modules.")
+        table.add(define(
+                        CommandGroup.SERVER, "module", -2, "4.0.0", "Module commands; this server cannot load modules.")
                 .sub(
                         named("list", 2, "4.0.0", "Returns an empty list, because this server cannot load modules.")
                                 .help("")

@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.command.family.bits;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -31,7 +31,12 @@ public final class BitCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(BitCommands::getBit));
-        table.add(define(CommandGroup.BITMAP, "setbit", 4, "2.2.0", "Sets or clears one bit of a string, which grows as needed.")
+        table.add(define(
+                        CommandGroup.BITMAP,
+                        "setbit",
+                        4,
+                        "2.2.0",
+                        "Sets or clears one bit of a string, which grows as needed.")
                 .arguments("key offset:integer value:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)

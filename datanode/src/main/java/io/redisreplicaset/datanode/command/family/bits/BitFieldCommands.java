@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.command.family.bits;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.resp.Request;
@@ -54,7 +54,12 @@ final class BitFieldCommands {
     }
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.BITMAP, "bitfield", -2, "3.2.0", "Reads, sets and increments integers of any bit width in a string.")
+        table.add(define(
+                        CommandGroup.BITMAP,
+                        "bitfield",
+                        -2,
+                        "3.2.0",
+                        "Reads, sets and increments integers of any bit width in a string.")
                 .arguments("""
                         key
                         [operation(GET=encoding_offset(encoding offset:integer)|write([OVERFLOW=wrap_sat_fail(WRAP|
@@ -67,7 +72,12 @@ final class BitFieldCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .keyUseBy(BitFieldCommands::keyUse)
                 .runs(in -> run(in, true)));
-        table.add(define(CommandGroup.BITMAP, "bitfield_ro", -2, "6.0.0", "Reads integers of any bit width from a string.")
+        table.add(define(
+                        CommandGroup.BITMAP,
+                        "bitfield_ro",
+                        -2,
+                        "6.0.0",
+                        "Reads integers of any bit width from a string.")
                 .arguments("key [GET=encoding_offset(encoding offset:integer)...!]")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.command.family.bits;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 
@@ -21,7 +21,12 @@ final class BitSearch {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(BitSearch::count));
-        table.add(define(CommandGroup.BITMAP, "bitpos", -3, "2.8.7", "Returns the offset of the first 1 or 0 bit in a string.")
+        table.add(define(
+                        CommandGroup.BITMAP,
+                        "bitpos",
+                        -3,
+                        "2.8.7",
+                        "Returns the offset of the first 1 or 0 bit in a string.")
                 .arguments(
                         "key bit:integer [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
                 .complexity("O(N)")

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.command.family.bits;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -25,9 +25,9 @@ final class BitopCommand {
     private static final int PART_BYTES = ChunkedStringBuilder.MIN_BYTES - 1;
 
     /// Combining this many bytes takes about as long as looking up one element.
-private static final int BYTES_PER_STEP = 256;
+    private static final int BYTES_PER_STEP = 256;
 
-private BitopCommand() {}
+    private BitopCommand() {}
 
     private enum Operation {
         AND,
@@ -37,13 +37,14 @@ private BitopCommand() {}
     }
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.BITMAP, "bitop", -4, "2.6.0", "Stores the bitwise AND, OR, XOR or NOT of strings.")
-                .arguments("operation destkey:key key:key1...")
-                .complexity("O(N)")
-                .flags(WRITE, DENYOOM)
-                .key(2, KeyUse.OVERWRITES)
-                .keys(3, -1, KeyUse.READS)
-                .runs(BitopCommand::combine));
+        table.add(
+                define(CommandGroup.BITMAP, "bitop", -4, "2.6.0", "Stores the bitwise AND, OR, XOR or NOT of strings.")
+                        .arguments("operation destkey:key key:key1...")
+                        .complexity("O(N)")
+                        .flags(WRITE, DENYOOM)
+                        .key(2, KeyUse.OVERWRITES)
+                        .keys(3, -1, KeyUse.READS)
+                        .runs(BitopCommand::combine));
     }
 
     private static Operation operation(Invocation in) {
@@ -100,14 +101,16 @@ private BitopCommand() {}
             return;
         }
         ChunkedStringBuilder result = in.database().strings().beginChunked(length);
-        try { for (int from = 0; from < length; ) {
-            int count = Math.min(PART_BYTES, length - from);
-            mixer.mix(in, from, count);
-            result.add(mixer.result, 0, count);
-            from += count;
-        }
-        in.lookupWrite(2);
-        in.set(2, result); } catch (MemoryRefusedException | ErrorReply refused) {
+        try {
+            for (int from = 0; from < length; ) {
+                int count = Math.min(PART_BYTES, length - from);
+                mixer.mix(in, from, count);
+                result.add(mixer.result, 0, count);
+                from += count;
+            }
+            in.lookupWrite(2);
+            in.set(2, result);
+        } catch (MemoryRefusedException | ErrorReply refused) {
             result.discard();
             throw refused;
         }
@@ -132,7 +135,8 @@ private BitopCommand() {}
         void mix(Invocation in, int from, int count) {
             read(sources.getFirst(), from, count, result);
             for (int i = 1; i < sources.size(); i++) {
-                in.spend(count / BYTES_PER_STEP); read(sources.get(i), from, count, next);
+                in.spend(count / BYTES_PER_STEP);
+                read(sources.get(i), from, count, next);
                 combineNext(count);
             }
             if (operation == Operation.NOT || (operation == Operation.AND && isAnyMissing)) {

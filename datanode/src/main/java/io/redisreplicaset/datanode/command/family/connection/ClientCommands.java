@@ -1,24 +1,24 @@
 package io.redisreplicaset.datanode.command.family.connection;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FOR_TEST_SCRIPTS;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientLine;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Tracking;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,7 +45,11 @@ final class ClientCommands {
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         TrackingCommands::caching)
                 .sub(
-                        named("getredir", 2, "6.0.0", "Returns the id of the client that receives this connection's invalidations.")
+                        named(
+                                        "getredir",
+                                        2,
+                                        "6.0.0",
+                                        "Returns the id of the client that receives this connection's invalidations.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
@@ -87,7 +91,11 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::kill)
                 .sub(
-                        named("list", -2, "2.4.0", "Returns one line per connection, optionally filtered by TYPE or ID.")
+                        named(
+                                        "list",
+                                        -2,
+                                        "2.4.0",
+                                        "Returns one line per connection, optionally filtered by TYPE or ID.")
                                 .arguments("""
                                 [TYPE=normal_master_replica_pubsub(normal=normal:token|master=master:token|
                                     replica=replica:token|pubsub=pubsub:token)@5.0.0]
@@ -105,7 +113,11 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::unpause)
                 .sub(
-                        named("pause", -3, "2.9.50", "Postpones all requests, or only writes, for a number of milliseconds.")
+                        named(
+                                        "pause",
+                                        -3,
+                                        "2.9.50",
+                                        "Postpones all requests, or only writes, for a number of milliseconds.")
                                 .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
                                 .help("<timeout> [WRITE|ALL]")
                                 .complexity("O(1)")
@@ -133,11 +145,7 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::unblock)
                 .sub(
-                        named(
-                                        "tracking",
-                                        -3,
-                                        "6.0.0",
-                                        "Turns invalidation messages for client-side caching on or off.")
+                        named("tracking", -3, "6.0.0", "Turns invalidation messages for client-side caching on or off.")
                                 .arguments("""
                                 status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST=BCAST:token]
                                 [OPTIN=OPTIN:token] [OPTOUT=OPTOUT:token] [NOLOOP=NOLOOP:token]
@@ -154,11 +162,7 @@ final class ClientCommands {
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         TrackingCommands::info)
                 .sub(
-                        named(
-                                        "no-evict",
-                                        3,
-                                        "7.0.0",
-                                        "Sets whether this connection is exempt from client eviction.")
+                        named("no-evict", 3, "7.0.0", "Sets whether this connection is exempt from client eviction.")
                                 .arguments("enabled(ON|OFF)")
                                 .help("(ON|OFF)")
                                 .complexity("O(1)")

@@ -1,25 +1,25 @@
 package io.redisreplicaset.datanode.command.family.connection;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.HEALTH_CHECK;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_AUTH;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.HEALTH_CHECK;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.TRANSACTION;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -46,12 +46,22 @@ public final class ConnectionCommands {
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST, STREAM_FRAMING)
                 .runs(ConnectionCommands::select));
-        table.add(define(CommandGroup.CONNECTION, "auth", -2, "1.0.0", "Logs in with a password, or with a user name and password.")
+        table.add(define(
+                        CommandGroup.CONNECTION,
+                        "auth",
+                        -2,
+                        "1.0.0",
+                        "Logs in with a password, or with a user name and password.")
                 .arguments("[username@6.0.0] password")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::auth));
-        table.add(define(CommandGroup.CONNECTION, "hello", -1, "6.0.0", "Selects the RESP version and returns server information.")
+        table.add(define(
+                        CommandGroup.CONNECTION,
+                        "hello",
+                        -1,
+                        "6.0.0",
+                        "Selects the RESP version and returns server information.")
                 .arguments(
                         "[arguments(protover:integer [AUTH=username_password(username password)] [SETNAME=clientname])]")
                 .complexity("O(1)")

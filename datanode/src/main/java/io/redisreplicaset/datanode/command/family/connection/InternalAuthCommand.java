@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command.family.connection;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.LoginChallenge;

@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.command.family.geo;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -33,7 +33,12 @@ public final class GeoCommands {
     private GeoCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(define(CommandGroup.GEO, "geoadd", -5, "3.2.0", "Adds members with their coordinates to a geospatial index.")
+        table.add(define(
+                        CommandGroup.GEO,
+                        "geoadd",
+                        -5,
+                        "3.2.0",
+                        "Adds members with their coordinates to a geospatial index.")
                 .arguments("""
                         key [condition(NX|XX)@6.2.0] [CH=change:token@6.2.0]
                         longitude_latitude_member(longitude:double latitude:double member)...
@@ -54,7 +59,12 @@ public final class GeoCommands {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(GeoCommands::distance));
-        table.add(define(CommandGroup.GEO, "geohash", -2, "3.2.0", "Returns the positions of members as standard geohash strings.")
+        table.add(define(
+                        CommandGroup.GEO,
+                        "geohash",
+                        -2,
+                        "3.2.0",
+                        "Returns the positions of members as standard geohash strings.")
                 .arguments("key member...")
                 .complexity("O(log(N))")
                 .flags(READONLY)

@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.geo;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.SortedSetValue;
@@ -51,7 +51,12 @@ final class GeoSearchCommands {
                 .key(KeyUse.OVERWRITES)
                 .key(2, KeyUse.READS)
                 .runs(in -> search(in, 2, GeoQuery.Kind.BY_OPTIONS_TO_KEY, true)));
-        table.add(define(CommandGroup.GEO, "georadius", -6, "3.2.0", "Finds the members within a radius of a point, and optionally stores them.")
+        table.add(define(
+                        CommandGroup.GEO,
+                        "georadius",
+                        -6,
+                        "3.2.0",
+                        "Finds the members within a radius of a point, and optionally stores them.")
                 .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
@@ -65,18 +70,24 @@ final class GeoSearchCommands {
                 .keys(destination("store", 6))
                 .keys(destination("storedist", 6))
                 .runs(around(GeoQuery.Kind.AROUND_POINT, true)));
-        table.add(define(CommandGroup.GEO, "georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
-                .arguments("""
+        table.add(
+                define(CommandGroup.GEO, "georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
+                        .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
                         [count(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)]
                         """)
-                .complexity("O(N+log(M))")
-                .deprecated("6.2.0", "GEOSEARCH BYRADIUS")
-                .flags(READONLY)
-                .key(KeyUse.READS)
-                .runs(around(GeoQuery.Kind.AROUND_POINT, false)));
-        table.add(define(CommandGroup.GEO, "georadiusbymember", -5, "3.2.0", "Finds the members within a radius of a member, and optionally stores them.")
+                        .complexity("O(N+log(M))")
+                        .deprecated("6.2.0", "GEOSEARCH BYRADIUS")
+                        .flags(READONLY)
+                        .key(KeyUse.READS)
+                        .runs(around(GeoQuery.Kind.AROUND_POINT, false)));
+        table.add(define(
+                        CommandGroup.GEO,
+                        "georadiusbymember",
+                        -5,
+                        "3.2.0",
+                        "Finds the members within a radius of a member, and optionally stores them.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)] [STORE=key:key1]
@@ -89,7 +100,12 @@ final class GeoSearchCommands {
                 .keys(destination("store", 5))
                 .keys(destination("storedist", 5))
                 .runs(around(GeoQuery.Kind.AROUND_MEMBER, true)));
-        table.add(define(CommandGroup.GEO, "georadiusbymember_ro", -5, "3.2.10", "Finds the members within a radius of a member.")
+        table.add(define(
+                        CommandGroup.GEO,
+                        "georadiusbymember_ro",
+                        -5,
+                        "3.2.10",
+                        "Finds the members within a radius of a member.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)]

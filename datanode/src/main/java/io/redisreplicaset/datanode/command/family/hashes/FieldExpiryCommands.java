@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.command.family.hashes;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Names;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.util.ArrayList;
@@ -45,7 +45,12 @@ final class FieldExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.PX)));
-        table.add(define(CommandGroup.HASH, "hexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in seconds.")
+        table.add(define(
+                        CommandGroup.HASH,
+                        "hexpireat",
+                        -6,
+                        "7.4.0",
+                        "Makes hash fields expire at a Unix time in seconds.")
                 .arguments("""
                         key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -54,7 +59,12 @@ final class FieldExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.EXAT)));
-        table.add(define(CommandGroup.HASH, "hpexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in milliseconds.")
+        table.add(define(
+                        CommandGroup.HASH,
+                        "hpexpireat",
+                        -6,
+                        "7.4.0",
+                        "Makes hash fields expire at a Unix time in milliseconds.")
                 .arguments("""
                         key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -70,20 +80,35 @@ final class FieldExpiryCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at - now))));
-        table.add(define(CommandGroup.HASH, "hpttl", -5, "7.4.0", "Returns the remaining TTL of hash fields in milliseconds.")
+        table.add(define(
+                        CommandGroup.HASH,
+                        "hpttl",
+                        -5,
+                        "7.4.0",
+                        "Returns the remaining TTL of hash fields in milliseconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
-        table.add(define(CommandGroup.HASH, "hexpiretime", -5, "7.4.0", "Returns the Unix time in seconds at which hash fields expire.")
+        table.add(define(
+                        CommandGroup.HASH,
+                        "hexpiretime",
+                        -5,
+                        "7.4.0",
+                        "Returns the Unix time in seconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, _) -> seconds(at))));
-        table.add(define(CommandGroup.HASH, "hpexpiretime", -5, "7.4.0", "Returns the Unix time in milliseconds at which hash fields expire.")
+        table.add(define(
+                        CommandGroup.HASH,
+                        "hpexpiretime",
+                        -5,
+                        "7.4.0",
+                        "Returns the Unix time in milliseconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)

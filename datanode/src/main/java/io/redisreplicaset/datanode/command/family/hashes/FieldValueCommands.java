@@ -1,20 +1,20 @@
 package io.redisreplicaset.datanode.command.family.hashes;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Names;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.value.HashValue;
@@ -29,17 +29,18 @@ final class FieldValueCommands {
     private FieldValueCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.HASH, "hgetex", -5, "8.0.0", "Reads hash fields, and optionally changes their TTL.")
-                .arguments("""
+        table.add(
+                define(CommandGroup.HASH, "hgetex", -5, "8.0.0", "Reads hash fields, and optionally changes their TTL.")
+                        .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
                             PXAT=unix-time-milliseconds:unix-time|PERSIST)]
                         FIELDS=fields(numfields:integer field...)
                         """)
-                .complexity("O(N)")
-                .flags(WRITE, FAST)
-                .key(KeyUse.READS_AND_UPDATES)
-                .runs(FieldValueCommands::getAndExpire));
+                        .complexity("O(N)")
+                        .flags(WRITE, FAST)
+                        .key(KeyUse.READS_AND_UPDATES)
+                        .runs(FieldValueCommands::getAndExpire));
         table.add(define(CommandGroup.HASH, "hgetdel", -5, "8.0.0", "Reads hash fields, then deletes them.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")

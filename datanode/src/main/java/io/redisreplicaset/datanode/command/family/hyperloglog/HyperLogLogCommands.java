@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.hyperloglog;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
@@ -8,12 +8,12 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -36,7 +36,12 @@ public final class HyperLogLogCommands {
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(commands::add));
-        table.add(define(CommandGroup.HYPERLOGLOG, "pfcount", -2, "2.8.9", "Estimates the number of distinct elements in one or more HyperLogLogs.")
+        table.add(define(
+                        CommandGroup.HYPERLOGLOG,
+                        "pfcount",
+                        -2,
+                        "2.8.9",
+                        "Estimates the number of distinct elements in one or more HyperLogLogs.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(READONLY, MAY_REPLICATE)
@@ -49,13 +54,23 @@ public final class HyperLogLogCommands {
                 .key(KeyUse.READS_AND_ADDS)
                 .keys(2, -1, KeyUse.READS)
                 .runs(commands::merge));
-        table.add(define(CommandGroup.HYPERLOGLOG, "pfdebug", 3, "2.8.9", "Inspects the encoding of a HyperLogLog, for tests.")
+        table.add(define(
+                        CommandGroup.HYPERLOGLOG,
+                        "pfdebug",
+                        3,
+                        "2.8.9",
+                        "Inspects the encoding of a HyperLogLog, for tests.")
                 .arguments("subcommand key")
                 .internal()
                 .flags(WRITE, DENYOOM, ADMIN)
                 .key(2, KeyUse.READS_AND_RECODES)
                 .runs(commands::debug));
-        table.add(define(CommandGroup.HYPERLOGLOG, "pfselftest", 1, "2.8.9", "Checks the accuracy of the HyperLogLog implementation, for tests.")
+        table.add(define(
+                        CommandGroup.HYPERLOGLOG,
+                        "pfselftest",
+                        1,
+                        "2.8.9",
+                        "Checks the accuracy of the HyperLogLog implementation, for tests.")
                 .internal()
                 .flags(ADMIN)
                 .runs(SelfTest::run));

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.family.hyperloglog;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.DecimalText;
 
 /// PFSELFTEST: adds the same elements to both encodings, and compares the estimates with each other and the true count.

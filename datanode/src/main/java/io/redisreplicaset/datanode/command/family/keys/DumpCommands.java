@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ASKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -50,7 +50,12 @@ final class DumpCommands {
                 .key(KeyUse.OVERWRITES)
                 .largeValue(PAYLOAD)
                 .runs(DumpCommands::restore));
-        table.add(define(CommandGroup.SERVER, "restore-asking", -4, "3.0.0", "The variant of RESTORE that Redis Cluster nodes send.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "restore-asking",
+                        -4,
+                        "3.0.0",
+                        "The variant of RESTORE that Redis Cluster nodes send.")
                 .arguments("""
                         key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]

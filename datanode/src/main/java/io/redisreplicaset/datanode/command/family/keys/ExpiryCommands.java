@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -41,7 +41,12 @@ final class ExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.UNIX_SECONDS)));
-        table.add(define(CommandGroup.GENERIC, "pexpireat", -3, "2.6.0", "Makes a key expire at a Unix time in milliseconds.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "pexpireat",
+                        -3,
+                        "2.6.0",
+                        "Makes a key expire at a Unix time in milliseconds.")
                 .arguments("key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
@@ -61,13 +66,23 @@ final class ExpiryCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
-        table.add(define(CommandGroup.GENERIC, "expiretime", 2, "7.0.0", "Returns the Unix time in seconds at which a key expires.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "expiretime",
+                        2,
+                        "7.0.0",
+                        "Returns the Unix time in seconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at))));
-        table.add(define(CommandGroup.GENERIC, "pexpiretime", 2, "7.0.0", "Returns the Unix time in milliseconds at which a key expires.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "pexpiretime",
+                        2,
+                        "7.0.0",
+                        "Returns the Unix time in milliseconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
@@ -9,12 +9,12 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.TOUCHES_ARBIT
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.util.Arrays;
@@ -50,7 +50,12 @@ public final class KeyCommands {
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, false)));
-        table.add(define(CommandGroup.GENERIC, "touch", -2, "3.2.1", "Updates the LRU/LFU data of keys, and counts those that exist.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "touch",
+                        -2,
+                        "3.2.1",
+                        "Updates the LRU/LFU data of keys, and counts those that exist.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
@@ -63,7 +68,12 @@ public final class KeyCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .runs(KeyCommands::type));
-        table.add(define(CommandGroup.GENERIC, "rename", 3, "1.0.0", "Renames a key, replacing any key that has the new name.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "rename",
+                        3,
+                        "1.0.0",
+                        "Renames a key, replacing any key that has the new name.")
                 .arguments("key newkey:key1")
                 .complexity("O(1)")
                 .flags(WRITE)

@@ -1,21 +1,21 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.KeyMigration;
 import io.redisreplicaset.datanode.command.client.KeyMigration.Failure;
+import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
@@ -225,7 +225,9 @@ final class MigrateCommand {
         }
         if (changed > 0) {
             throw new ErrorReply(
-                    "ERR " + changed + " of the keys were changed or deleted here during the transfer. The changes are " + "kept here, and the target has the old values. Run MIGRATE with REPLACE to move " + "the current values");
+                    "ERR " + changed + " of the keys were changed or deleted here during the transfer. The changes are "
+                            + "kept here, and the target has the old values. Run MIGRATE with REPLACE to move "
+                            + "the current values");
         }
         in.reply().ok();
     }

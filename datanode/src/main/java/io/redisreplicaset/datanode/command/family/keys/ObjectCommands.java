@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.AccessClock;
@@ -27,7 +27,12 @@ final class ObjectCommands {
     private ObjectCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.GENERIC, "object", -2, "2.2.3", "Inspects how a key's value is stored and accessed.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "object",
+                        -2,
+                        "2.2.3",
+                        "Inspects how a key's value is stored and accessed.")
                 .sub(
                         named("encoding", 3, "2.2.3", "Returns the in-memory encoding of a key's value.")
                                 .arguments("key")
@@ -47,7 +52,11 @@ final class ObjectCommands {
                                 .key(2, KeyUse.INSPECTS),
                         ObjectCommands::frequency)
                 .sub(
-                        named("idletime", 3, "2.2.3", "Returns the seconds since a key was accessed; requires a non-LFU eviction policy.")
+                        named(
+                                        "idletime",
+                                        3,
+                                        "2.2.3",
+                                        "Returns the seconds since a key was accessed; requires a non-LFU eviction policy.")
                                 .arguments("key")
                                 .help("<key>")
                                 .complexity("O(1)")
@@ -56,7 +65,11 @@ final class ObjectCommands {
                                 .key(2, KeyUse.INSPECTS),
                         ObjectCommands::idleTime)
                 .sub(
-                        named("refcount", 3, "2.2.3", "Returns the reference count that Redis would report for a key's value.")
+                        named(
+                                        "refcount",
+                                        3,
+                                        "2.2.3",
+                                        "Returns the reference count that Redis would report for a key's value.")
                                 .arguments("key")
                                 .help("<key>")
                                 .complexity("O(1)")

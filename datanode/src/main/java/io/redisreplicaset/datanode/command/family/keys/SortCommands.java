@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.text.FloatText;
@@ -52,7 +52,12 @@ final class SortCommands {
     private SortCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.GENERIC, "sort", -2, "1.0.0", "Returns or stores the elements of a collection in sorted order.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "sort",
+                        -2,
+                        "1.0.0",
+                        "Returns or stores the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
@@ -65,7 +70,12 @@ final class SortCommands {
                 .keys(new KeySpec.Unreported(
                         new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES)))
                 .runs(in -> sort(in, true)));
-        table.add(define(CommandGroup.GENERIC, "sort_ro", -2, "7.0.0", "Returns the elements of a collection in sorted order.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "sort_ro",
+                        -2,
+                        "7.0.0",
+                        "Returns the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]

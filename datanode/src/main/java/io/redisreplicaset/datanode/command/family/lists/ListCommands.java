@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.lists;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.value.ListValue;
@@ -74,12 +74,13 @@ public final class ListCommands {
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .runs(ListCommands::replace));
-        table.add(define(CommandGroup.LIST, "linsert", 5, "2.2.0", "Adds a list element before or after a pivot element.")
-                .arguments("key where(BEFORE|AFTER) pivot element")
-                .complexity("O(N)")
-                .flags(WRITE, DENYOOM)
-                .key(KeyUse.ADDS)
-                .runs(ListCommands::insert));
+        table.add(
+                define(CommandGroup.LIST, "linsert", 5, "2.2.0", "Adds a list element before or after a pivot element.")
+                        .arguments("key where(BEFORE|AFTER) pivot element")
+                        .complexity("O(N)")
+                        .flags(WRITE, DENYOOM)
+                        .key(KeyUse.ADDS)
+                        .runs(ListCommands::insert));
         table.add(define(CommandGroup.LIST, "lrem", 4, "1.0.0", "Removes list elements that equal a value.")
                 .arguments("key count:integer element")
                 .complexity("O(N+M)")

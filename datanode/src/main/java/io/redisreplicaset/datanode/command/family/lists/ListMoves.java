@@ -1,17 +1,17 @@
 package io.redisreplicaset.datanode.command.family.lists;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.value.ListValue;
@@ -27,7 +27,12 @@ final class ListMoves {
     private ListMoves() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.LIST, "rpoplpush", 3, "1.2.0", "Moves the last element of a list to the head of another.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "rpoplpush",
+                        3,
+                        "1.2.0",
+                        "Moves the last element of a list to the head of another.")
                 .arguments("source:key destination:key1")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "LMOVE RIGHT LEFT")
@@ -35,14 +40,24 @@ final class ListMoves {
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, NON_BLOCKING)));
-        table.add(define(CommandGroup.LIST, "lmove", 5, "6.2.0", "Moves an element from either end of a list to either end of another.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "lmove",
+                        5,
+                        "6.2.0",
+                        "Moves an element from either end of a list to either end of another.")
                 .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT)")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, ListPops.isHead(in, 3), ListPops.isHead(in, 4), NON_BLOCKING)));
-        table.add(define(CommandGroup.LIST, "brpoplpush", 4, "2.2.0", "Like RPOPLPUSH, but blocks while the source list is empty.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "brpoplpush",
+                        4,
+                        "2.2.0",
+                        "Like RPOPLPUSH, but blocks while the source list is empty.")
                 .arguments("source:key destination:key1 timeout:double")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "BLMOVE RIGHT LEFT")
@@ -50,7 +65,12 @@ final class ListMoves {
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, in.timeoutNanos(3))));
-        table.add(define(CommandGroup.LIST, "blmove", 6, "6.2.0", "Like LMOVE, but blocks while the source list is empty.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "blmove",
+                        6,
+                        "6.2.0",
+                        "Like LMOVE, but blocks while the source list is empty.")
                 .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT) timeout:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.lists;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
@@ -38,13 +38,23 @@ final class ListPops {
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(false)));
-        table.add(define(CommandGroup.LIST, "blpop", -3, "2.0.0", "Pops the head of the first non-empty list, blocking while all are empty.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "blpop",
+                        -3,
+                        "2.0.0",
+                        "Pops the head of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
-        table.add(define(CommandGroup.LIST, "brpop", -3, "2.0.0", "Pops the tail of the first non-empty list, blocking while all are empty.")
+        table.add(define(
+                        CommandGroup.LIST,
+                        "brpop",
+                        -3,
+                        "2.0.0",
+                        "Pops the tail of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)

@@ -1,25 +1,25 @@
 package io.redisreplicaset.datanode.command.family.replication;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.CHANGES_ROLE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_ASYNC_LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_MULTI;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
 /// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, WAITAOF, and REPLICASET for nodes of a set.
@@ -30,7 +30,12 @@ public final class ReplicationCommands {
     private ReplicationCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(define(CommandGroup.SERVER, "replicaof", 3, "5.0.0", "Starts replicating from another server; NO ONE makes this server a master.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "replicaof",
+                        3,
+                        "5.0.0",
+                        "Starts replicating from another server; NO ONE makes this server a master.")
                 .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
@@ -46,37 +51,67 @@ public final class ReplicationCommands {
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE)
                 .runs(in -> in.node().replication().failover(in)));
-        table.add(define(CommandGroup.SERVER, "psync", -3, "2.8.0", "Sent by a replica to request a partial or full sync.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "psync",
+                        -3,
+                        "2.8.0",
+                        "Sent by a replica to request a partial or full sync.")
                 .arguments("replicationid offset:integer")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
         table.add(define(CommandGroup.SERVER, "sync", 1, "1.0.0", "Sent by a replica to request a full sync.")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
-        table.add(define(CommandGroup.SERVER, "replconf", -1, "3.0.0", "Exchanges options and offsets between a replica and its master.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "replconf",
+                        -1,
+                        "3.0.0",
+                        "Exchanges options and offsets between a replica and its master.")
                 .complexity("O(1)")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, STREAM_FRAMING)
                 .runs(in -> in.node().replication().replconf(in)));
-        table.add(define(CommandGroup.SERVER, "role", 1, "2.8.12", "Reports whether this server is a master or a replica, and its replication links.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "role",
+                        1,
+                        "2.8.12",
+                        "Reports whether this server is a master or a replica, and its replication links.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST)
                 .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.node().replication().role(in.reply())));
-        table.add(define(CommandGroup.GENERIC, "wait", 3, "3.0.0", "Blocks until replicas have acknowledged this client's writes.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "wait",
+                        3,
+                        "3.0.0",
+                        "Blocks until replicas have acknowledged this client's writes.")
                 .arguments("numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_min")
                 .flags(NOSCRIPT)
                 .categories(Category.CONNECTION)
                 .runs(ReplicationCommands::await));
-        table.add(define(CommandGroup.GENERIC, "waitaof", 4, "7.2.0", "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
+        table.add(define(
+                        CommandGroup.GENERIC,
+                        "waitaof",
+                        4,
+                        "7.2.0",
+                        "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
                 .arguments("numlocal:integer numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .flags(NOSCRIPT)
                 .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
-        table.add(define(CommandGroup.SERVER, "replicaset", -2, "7.0.0", "Internal control command for the operator and the data nodes of a set.")
+        table.add(define(
+                        CommandGroup.SERVER,
+                        "replicaset",
+                        -2,
+                        "7.0.0",
+                        "Internal control command for the operator and the data nodes of a set.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, RUNS_WHILE_PAUSED)
                 .runs(in -> in.node().membership().run(in)));
     }

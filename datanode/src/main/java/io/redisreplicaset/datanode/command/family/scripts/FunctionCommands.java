@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.scripts;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
@@ -14,14 +14,14 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.SKIP_MONITOR;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.FunctionControl;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
@@ -76,16 +76,23 @@ public final class FunctionCommands {
                                 .flags(WRITE, NOSCRIPT, FREES_MEMORY),
                         FunctionCommands::delete)
                 .sub(
-                        named("list", -2, "7.0.0", "Lists the libraries and their functions, optionally with source code.")
+                        named(
+                                        "list",
+                                        -2,
+                                        "7.0.0",
+                                        "Lists the libraries and their functions, optionally with source code.")
                                 .arguments("[LIBRARYNAME=library-name-pattern] [WITHCODE]")
-                                .help(
-                                        "[LIBRARYNAME PATTERN] [WITHCODE]")
+                                .help("[LIBRARYNAME PATTERN] [WITHCODE]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output_order")
                                 .flags(NOSCRIPT),
                         FunctionList::reply)
                 .sub(
-                        named("stats", 2, "7.0.0", "Reports the running function and the number of libraries and functions.")
+                        named(
+                                        "stats",
+                                        2,
+                                        "7.0.0",
+                                        "Reports the running function and the number of libraries and functions.")
                                 .help("")
                                 .complexity("O(1)")
                                 .hints(

@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.command.family.scripts;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NO_MANDATORY_KEYS;
@@ -11,14 +10,15 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_SCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SKIP_MONITOR;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.ServerContext;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.Script;
 import io.redisreplicaset.datanode.script.ScriptCache;
@@ -46,19 +46,25 @@ public final class ScriptCommands {
                 .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
-        table.add(define(CommandGroup.SCRIPTING, "evalsha", -3, "2.6.0", "Runs a cached script, given its SHA-1 digest.")
-                .arguments("sha1 numkeys:integer [key...] [arg...]")
-                .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
-                .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
-                .declaredBy(ScriptCommands::flagsFromDigest)
-                .runs(in -> run(in, known(in))));
+        table.add(
+                define(CommandGroup.SCRIPTING, "evalsha", -3, "2.6.0", "Runs a cached script, given its SHA-1 digest.")
+                        .arguments("sha1 numkeys:integer [key...] [arg...]")
+                        .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                        .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
+                        .declaredBy(ScriptCommands::flagsFromDigest)
+                        .runs(in -> run(in, known(in))));
         table.add(define(CommandGroup.SCRIPTING, "eval_ro", -3, "7.0.0", "Runs a read-only script.")
                 .arguments("script numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
-        table.add(define(CommandGroup.SCRIPTING, "evalsha_ro", -3, "7.0.0", "Runs a cached read-only script, given its SHA-1 digest.")
+        table.add(define(
+                        CommandGroup.SCRIPTING,
+                        "evalsha_ro",
+                        -3,
+                        "7.0.0",
+                        "Runs a cached read-only script, given its SHA-1 digest.")
                 .arguments("sha1 numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)

@@ -1,26 +1,25 @@
 package io.redisreplicaset.datanode.command.family.sentinel;
-import java.util.function.Predicate;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.PUBSUB;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SUBSCRIBED;
 
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.CommandBuilder;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.Command;
+import io.redisreplicaset.datanode.command.CommandBuilder;
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.sentinel.SentinelAnswers;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -77,7 +77,8 @@ public final class SentinelCommands {
         CommandTable table = new SentinelCommands(emulation, (_, _) -> () -> true)
                 .table(ofNode)
                 .add(named(ofNode, "quit"));
-        named(table, "client").removeSubcommands(Predicate.not(Set.of("id", "info", "getname", "setname", "setinfo")::contains));
+        named(table, "client")
+                .removeSubcommands(Predicate.not(Set.of("id", "info", "getname", "setname", "setinfo")::contains));
         return table;
     }
 
@@ -102,7 +103,8 @@ public final class SentinelCommands {
     }
 
     private static Command sentinelCommand(BiConsumer<Invocation, Subcommand> run) {
-        CommandBuilder command = always(define(CommandGroup.SENTINEL, "sentinel", -2, "2.8.4", "Queries and controls a Sentinel."))
+        CommandBuilder command = always(
+                        define(CommandGroup.SENTINEL, "sentinel", -2, "2.8.4", "Queries and controls a Sentinel."))
                 .flags(ADMIN);
         for (Subcommand each : Subcommand.values()) {
             command.sub(

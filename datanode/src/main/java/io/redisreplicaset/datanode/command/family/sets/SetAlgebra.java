@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.sets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.family.shared.DiffOperands;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.family.shared.DiffOperands;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ElementIterator;
@@ -30,8 +30,6 @@ final class SetAlgebra {
     /// A union of up to this many sets finds duplicates by lookups in the earlier sets, which needs no memory. That
     /// costs O(members * sets), so larger unions use a temporary set.
     private static final int FEW_SETS = 4;
-
-    
 
     private SetAlgebra() {}
 
@@ -51,11 +49,7 @@ final class SetAlgebra {
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(SetAlgebra::intersect)));
-        table.add(define(CommandGroup.SET, 
-                        "sinterstore",
-                        -3,
-                        "1.0.0",
-                        "Stores the result of SINTER in a key.")
+        table.add(define(CommandGroup.SET, "sinterstore", -3, "1.0.0", "Stores the result of SINTER in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N*M)")
                 .flags(WRITE, DENYOOM)
@@ -69,8 +63,7 @@ final class SetAlgebra {
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(SetAlgebra::unite)));
-        table.add(define(CommandGroup.SET, 
-                        "sunionstore", -3, "1.0.0", "Stores the result of SUNION in a key.")
+        table.add(define(CommandGroup.SET, "sunionstore", -3, "1.0.0", "Stores the result of SUNION in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
@@ -84,11 +77,7 @@ final class SetAlgebra {
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(SetAlgebra::subtract)));
-        table.add(define(CommandGroup.SET, 
-                        "sdiffstore",
-                        -3,
-                        "1.0.0",
-                        "Stores the result of SDIFF in a key.")
+        table.add(define(CommandGroup.SET, "sdiffstore", -3, "1.0.0", "Stores the result of SDIFF in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
@@ -161,7 +150,8 @@ final class SetAlgebra {
         List<SetValue> others = all.subList(1, all.size());
         ElementIterator iterator = all.getFirst().elements();
         while (iterator.next()) {
-            in.spend(all.size()); byte[] member = iterator.element();
+            in.spend(all.size());
+            byte[] member = iterator.element();
             if (others.stream().allMatch(set -> set.contains(member)) && !found.test(member)) {
                 return;
             }
@@ -178,7 +168,9 @@ final class SetAlgebra {
             for (SetValue set : sets) {
                 if (set != null) {
                     set.forEach(member -> {
-                        in.spend(1); seen.reserveElementBytes(member.length); boolean _ = seen.add(member) && found.test(member);
+                        in.spend(1);
+                        seen.reserveElementBytes(member.length);
+                        boolean _ = seen.add(member) && found.test(member);
                     });
                 }
             }
@@ -193,7 +185,8 @@ final class SetAlgebra {
             if (set != null) {
                 List<@Nullable SetValue> before = sets.subList(0, i);
                 set.forEach(member -> {
-                    in.spend(sets.size()); if (isInNone(before, member)) {
+                    in.spend(sets.size());
+                    if (isInNone(before, member)) {
                         boolean _ = found.test(member);
                     }
                 });

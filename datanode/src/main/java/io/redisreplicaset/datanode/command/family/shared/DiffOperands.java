@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.Invocation;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.SetValue;
@@ -25,14 +25,20 @@ public final class DiffOperands {
             Invocation in, long members, List<CollectionValue> others, Consumer<Predicate<byte[]>> subtraction) {
         long additions = others.stream().mapToLong(CollectionValue::size).sum();
         if (members * (others.size() - 1) <= additions * LOOKUPS_PER_ADD) {
-            subtraction.accept(member -> { in.spend(others.size() + 1L); return anyHas(others, member); });
+            subtraction.accept(member -> {
+                in.spend(others.size() + 1L);
+                return anyHas(others, member);
+            });
             return;
         }
         SetValue together = SetValue.create(in.node().keyspace().values());
         try {
             for (CollectionValue other : others) {
                 for (ElementIterator iterator = other.elements(); iterator.next(); ) {
-                    in.spend(1); byte[] member = iterator.element(); together.reserveElementBytes(member.length); boolean _ = together.add(member);
+                    in.spend(1);
+                    byte[] member = iterator.element();
+                    together.reserveElementBytes(member.length);
+                    boolean _ = together.add(member);
                 }
             }
             subtraction.accept(together::contains);

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.Invocation;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.value.CollectionValue;

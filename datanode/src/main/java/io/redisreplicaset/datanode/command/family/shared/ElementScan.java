@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.Invocation;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
+
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
 /// Converts the TTL and expiry arguments of SET, GETEX and the EXPIRE family to Unix milliseconds.
 public enum ExpireTime {

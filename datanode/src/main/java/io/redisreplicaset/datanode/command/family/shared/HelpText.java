@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.command.family.shared;
+
 import io.redisreplicaset.datanode.command.CommandBuilder;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
-import io.redisreplicaset.datanode.command.spec.CommandDocs;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.Invocation;
-
+import io.redisreplicaset.datanode.command.spec.CommandDocs;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +26,8 @@ public final class HelpText {
     }
 
     private static void listSubcommands(Invocation in) {
-        CommandSpec command = Objects.requireNonNull(in.commands().findByOriginalName(in.request())).spec();
+        CommandSpec command = Objects.requireNonNull(in.commands().findByOriginalName(in.request()))
+                .spec();
         StringBuilder text = new StringBuilder();
         list(text, "(no subcommand)", command);
         command.subcommands().forEach((word, sub) -> list(text, word.toUpperCase(Locale.ROOT), sub));

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command.family.shared;
+
 import io.redisreplicaset.datanode.command.HeapBudget;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;

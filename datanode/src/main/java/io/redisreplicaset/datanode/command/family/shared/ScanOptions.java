@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
+
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.RangeBound;
 import io.redisreplicaset.datanode.value.SortedSetValue;

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.family.shared.DiffOperands;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.family.shared.DiffOperands;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -81,7 +81,12 @@ final class SortedSetAlgebra {
     private record Options(DoubleBinaryOperator aggregate, boolean showsScores, List<Source> sources) {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SORTED_SET, "zunion", -3, "6.2.0", "Returns the members that are in any of the sorted sets.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zunion",
+                        -3,
+                        "6.2.0",
+                        "Returns the members that are in any of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -90,11 +95,7 @@ final class SortedSetAlgebra {
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.UNION)));
-        table.add(define(CommandGroup.SORTED_SET, 
-                        "zunionstore",
-                        -4,
-                        "2.0.0",
-                        "Stores the result of ZUNION in a key.")
+        table.add(define(CommandGroup.SORTED_SET, "zunionstore", -4, "2.0.0", "Stores the result of ZUNION in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
                         [AGGREGATE=aggregate(SUM|MIN|MAX)]
@@ -104,7 +105,12 @@ final class SortedSetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.UNION)));
-        table.add(define(CommandGroup.SORTED_SET, "zinter", -3, "6.2.0", "Returns the members that are in all of the sorted sets.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zinter",
+                        -3,
+                        "6.2.0",
+                        "Returns the members that are in all of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -113,11 +119,7 @@ final class SortedSetAlgebra {
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.INTER)));
-        table.add(define(CommandGroup.SORTED_SET, 
-                        "zinterstore",
-                        -4,
-                        "2.0.0",
-                        "Stores the result of ZINTER in a key.")
+        table.add(define(CommandGroup.SORTED_SET, "zinterstore", -4, "2.0.0", "Stores the result of ZINTER in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
                         [AGGREGATE=aggregate(SUM|MIN|MAX)]
@@ -127,24 +129,30 @@ final class SortedSetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.INTER)));
-        table.add(define(CommandGroup.SORTED_SET, "zdiff", -3, "6.2.0", "Returns the members that are only in the first sorted set.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zdiff",
+                        -3,
+                        "6.2.0",
+                        "Returns the members that are only in the first sorted set.")
                 .arguments("numkeys:integer key... [WITHSCORES]")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.DIFF)));
-        table.add(define(CommandGroup.SORTED_SET, 
-                        "zdiffstore",
-                        -4,
-                        "6.2.0",
-                        "Stores the result of ZDIFF in a key.")
+        table.add(define(CommandGroup.SORTED_SET, "zdiffstore", -4, "6.2.0", "Stores the result of ZDIFF in a key.")
                 .arguments("destination:key numkeys:integer key:key1...")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.DIFF)));
-        table.add(define(CommandGroup.SORTED_SET, "zintercard", -3, "7.0.0", "Counts the members that are in all of the sorted sets.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zintercard",
+                        -3,
+                        "7.0.0",
+                        "Counts the members that are in all of the sorted sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*K)")
                 .flags(READONLY)
@@ -250,7 +258,8 @@ final class SortedSetAlgebra {
     private static void unite(Invocation in, Options options, SortedSetValue result) {
         for (Source source : options.sources) {
             source.forEach((member, score) -> {
-                in.spend(1); result.reserveElementBytes(member.length);
+                in.spend(1);
+                result.reserveElementBytes(member.length);
                 double before = result.score(member);
                 result.put(member, Double.isNaN(before) ? score : options.aggregate.applyAsDouble(before, score));
             });
@@ -265,7 +274,8 @@ final class SortedSetAlgebra {
         List<Source> others = sources.subList(1, sources.size());
         long[] count = {0};
         sources.getFirst().forEachWhile(() -> count[0] < max, (member, first) -> {
-            in.spend(sources.size()); double score = first;
+            in.spend(sources.size());
+            double score = first;
             for (Source other : others) {
                 double its = other.score(member);
                 if (Double.isNaN(its)) {
@@ -297,7 +307,10 @@ final class SortedSetAlgebra {
                 }));
     }
 
-private static void add(SortedSetValue result, byte[] member, double score) { result.reserveElementBytes(member.length); result.put(member, score); }
+    private static void add(SortedSetValue result, byte[] member, double score) {
+        result.reserveElementBytes(member.length);
+        result.put(member, score);
+    }
 
     private static void reply(Invocation in, Operation operation) {
         Options options = parse(in, 1, operation, false);

@@ -1,22 +1,22 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.family.shared.ElementRemoval;
-import io.redisreplicaset.datanode.command.family.shared.ElementScan;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.family.shared.ElementRemoval;
+import io.redisreplicaset.datanode.command.family.shared.ElementScan;
 import io.redisreplicaset.datanode.command.family.shared.RandomElements;
 import io.redisreplicaset.datanode.command.family.shared.RandomElements.Drawn;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -63,21 +63,36 @@ public final class SortedSetCommands {
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::scores));
-        table.add(define(CommandGroup.SORTED_SET, "zrank", 3, "2.0.0", "Returns a member's rank, counted from the lowest score.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zrank",
+                        3,
+                        "2.0.0",
+                        "Returns a member's rank, counted from the lowest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> rank(in, false)));
-        table.add(define(CommandGroup.SORTED_SET, "zrevrank", 3, "2.0.0", "Returns a member's rank, counted from the highest score.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zrevrank",
+                        3,
+                        "2.0.0",
+                        "Returns a member's rank, counted from the highest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> rank(in, true)));
-        table.add(define(CommandGroup.SORTED_SET, "zscan", -3, "2.8.0", "Returns the next batch of sorted set members for a cursor.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zscan",
+                        -3,
+                        "2.8.0",
+                        "Returns the next batch of sorted set members for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
@@ -37,25 +37,45 @@ final class SortedSetPops {
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(false)));
-        table.add(define(CommandGroup.SORTED_SET, "bzpopmin", -3, "5.0.0", "Pops the member with the lowest score, blocking until there is one.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "bzpopmin",
+                        -3,
+                        "5.0.0",
+                        "Pops the member with the lowest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
-        table.add(define(CommandGroup.SORTED_SET, "bzpopmax", -3, "5.0.0", "Pops the member with the highest score, blocking until there is one.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "bzpopmax",
+                        -3,
+                        "5.0.0",
+                        "Pops the member with the highest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
-        table.add(define(CommandGroup.SORTED_SET, "zmpop", -4, "7.0.0", "Pops members from the first non-empty sorted set.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zmpop",
+                        -4,
+                        "7.0.0",
+                        "Pops members from the first non-empty sorted set.")
                 .arguments("numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
-        table.add(define(CommandGroup.SORTED_SET, "bzmpop", -5, "7.0.0", "Like ZMPOP, but blocks while all sorted sets are empty.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "bzmpop",
+                        -5,
+                        "7.0.0",
+                        "Like ZMPOP, but blocks while all sorted sets are empty.")
                 .arguments("timeout:double numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)

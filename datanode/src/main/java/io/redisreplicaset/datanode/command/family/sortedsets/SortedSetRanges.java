@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -26,7 +26,12 @@ final class SortedSetRanges {
     private SortedSetRanges() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SORTED_SET, "zrange", -4, "1.2.0", "Returns the members in a rank, score or lexicographic range.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zrange",
+                        -4,
+                        "1.2.0",
+                        "Returns the members in a rank, score or lexicographic range.")
                 .arguments("""
                         key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0]
                         [LIMIT=offset_count(offset:integer count:integer)@6.2.0] [WITHSCORES]
@@ -52,7 +57,12 @@ final class SortedSetRanges {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.SCORES, false)));
-        table.add(define(CommandGroup.SORTED_SET, "zrevrangebyscore", -4, "2.2.0", "The same as ZRANGE with BYSCORE and REV.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zrevrangebyscore",
+                        -4,
+                        "2.2.0",
+                        "The same as ZRANGE with BYSCORE and REV.")
                 .arguments("key max:double min:double [WITHSCORES] [LIMIT=offset_count(offset:integer count:integer)]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE REV BYSCORE")
@@ -66,13 +76,14 @@ final class SortedSetRanges {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.MEMBERS, false)));
-        table.add(define(CommandGroup.SORTED_SET, "zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
-                .arguments("key max min [LIMIT=offset_count(offset:integer count:integer)]")
-                .complexity("O(log(N)+M)")
-                .deprecated("6.2.0", "ZRANGE REV BYLEX")
-                .flags(READONLY)
-                .key(KeyUse.READS)
-                .runs(listing(RangeQuery.Kind.MEMBERS, true)));
+        table.add(
+                define(CommandGroup.SORTED_SET, "zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
+                        .arguments("key max min [LIMIT=offset_count(offset:integer count:integer)]")
+                        .complexity("O(log(N)+M)")
+                        .deprecated("6.2.0", "ZRANGE REV BYLEX")
+                        .flags(READONLY)
+                        .key(KeyUse.READS)
+                        .runs(listing(RangeQuery.Kind.MEMBERS, true)));
         table.add(define(CommandGroup.SORTED_SET, "zrangestore", -5, "6.2.0", "Stores the result of ZRANGE in a key.")
                 .arguments("""
                         dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV]
@@ -89,25 +100,32 @@ final class SortedSetRanges {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(counting(RangeQuery.Kind.SCORES)));
-        table.add(define(CommandGroup.SORTED_SET, "zlexcount", 4, "2.8.9", "Counts the members in a lexicographic range.")
-                .arguments("key min max")
-                .complexity("O(log(N))")
-                .flags(READONLY, FAST)
-                .key(KeyUse.READS)
-                .runs(counting(RangeQuery.Kind.MEMBERS)));
+        table.add(
+                define(CommandGroup.SORTED_SET, "zlexcount", 4, "2.8.9", "Counts the members in a lexicographic range.")
+                        .arguments("key min max")
+                        .complexity("O(log(N))")
+                        .flags(READONLY, FAST)
+                        .key(KeyUse.READS)
+                        .runs(counting(RangeQuery.Kind.MEMBERS)));
         table.add(define(CommandGroup.SORTED_SET, "zremrangebyrank", 4, "2.0.0", "Removes the members in a rank range.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(removing(RangeQuery.Kind.POSITIONS)));
-        table.add(define(CommandGroup.SORTED_SET, "zremrangebyscore", 4, "1.2.0", "Removes the members in a score range.")
-                .arguments("key min:double max:double")
-                .complexity("O(log(N)+M)")
-                .flags(WRITE, FREES_MEMORY)
-                .key(KeyUse.REMOVES)
-                .runs(removing(RangeQuery.Kind.SCORES)));
-        table.add(define(CommandGroup.SORTED_SET, "zremrangebylex", 4, "2.8.9", "Removes the members in a lexicographic range.")
+        table.add(
+                define(CommandGroup.SORTED_SET, "zremrangebyscore", 4, "1.2.0", "Removes the members in a score range.")
+                        .arguments("key min:double max:double")
+                        .complexity("O(log(N)+M)")
+                        .flags(WRITE, FREES_MEMORY)
+                        .key(KeyUse.REMOVES)
+                        .runs(removing(RangeQuery.Kind.SCORES)));
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zremrangebylex",
+                        4,
+                        "2.8.9",
+                        "Removes the members in a lexicographic range.")
                 .arguments("key min max")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)

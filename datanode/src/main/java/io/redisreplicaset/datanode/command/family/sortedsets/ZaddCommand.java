@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.command.family.sortedsets;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.FloatText;
@@ -21,7 +21,12 @@ final class ZaddCommand {
     private ZaddCommand() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.SORTED_SET, "zadd", -4, "1.2.0", "Sets the scores of sorted set members, adding those that are missing.")
+        table.add(define(
+                        CommandGroup.SORTED_SET,
+                        "zadd",
+                        -4,
+                        "1.2.0",
+                        "Sets the scores of sorted set members, adding those that are missing.")
                 .arguments("""
                         key [condition(NX|XX)@3.0.2] [comparison(GT|LT)@6.2.0] [CH=change:token@3.0.2]
                         [INCR=increment:token@3.0.2] score_member(score:double member)...

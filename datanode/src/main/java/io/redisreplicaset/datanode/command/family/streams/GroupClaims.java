@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.family.streams;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
@@ -47,7 +47,12 @@ final class GroupClaims {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(GroupClaims::claim));
-        table.add(define(CommandGroup.STREAM, "xautoclaim", -6, "6.2.0", "Scans for idle pending entries and transfers them to a consumer.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xautoclaim",
+                        -6,
+                        "6.2.0",
+                        "Scans for idle pending entries and transfers them to a consumer.")
                 .arguments("key group consumer min-idle-time start [COUNT=count:integer] [JUSTID]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.streams;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
@@ -8,13 +8,13 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
 import io.redisreplicaset.datanode.value.ConsumerReader;
@@ -54,8 +54,7 @@ final class GroupCommands {
                 .sub(
                         named("delconsumer", 5, "5.0.0", "Removes a consumer and its pending entries.")
                                 .arguments("key groupname consumername")
-                                .help(
-                                        "<key> <groupname> <consumer>")
+                                .help("<key> <groupname> <consumer>")
                                 .complexity("O(1)")
                                 .flags(WRITE, FREES_MEMORY)
                                 .key(2, KeyUse.REMOVES),
@@ -71,21 +70,30 @@ final class GroupCommands {
                 .sub(
                         named("setid", -5, "5.0.0", "Changes the last delivered id of a group.")
                                 .arguments("key groupname id('ID'|'$'=new_id:token) [ENTRIESREAD=entries_read:integer]")
-                                .help(
-                                        "<key> <groupname> <id|$> [ENTRIESREAD entries_read]")
+                                .help("<key> <groupname> <id|$> [ENTRIESREAD entries_read]")
                                 .complexity("O(1)")
                                 .flags(WRITE)
                                 .key(2, KeyUse.UPDATES),
                         GroupCommands::setId)
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-        table.add(define(CommandGroup.STREAM, "xack", -4, "5.0.0", "Acknowledges entries, so that they are no longer pending.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xack",
+                        -4,
+                        "5.0.0",
+                        "Acknowledges entries, so that they are no longer pending.")
                 .arguments("key group 'ID'...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.UPDATES)
                 .runs(GroupCommands::acknowledge));
-        table.add(define(CommandGroup.STREAM, "xpending", -3, "5.0.0", "Reports the entries that were delivered but not acknowledged.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xpending",
+                        -3,
+                        "5.0.0",
+                        "Reports the entries that were delivered but not acknowledged.")
                 .arguments("key group [filters([IDLE=min-idle-time:integer@6.2.0] start end count:integer [consumer])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.family.streams;
 
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import java.util.Map;

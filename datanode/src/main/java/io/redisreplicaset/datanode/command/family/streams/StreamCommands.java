@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.command.family.streams;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamReader;
@@ -38,7 +38,12 @@ public final class StreamCommands {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> range(in, false)));
-        table.add(define(CommandGroup.STREAM, "xrevrange", -4, "5.0.0", "Returns the entries between two ids, newest first.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xrevrange",
+                        -4,
+                        "5.0.0",
+                        "Returns the entries between two ids, newest first.")
                 .arguments("key end start [COUNT=count:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)

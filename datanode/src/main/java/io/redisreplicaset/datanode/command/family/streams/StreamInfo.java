@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.family.streams;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.HelpText;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
@@ -47,10 +47,13 @@ final class StreamInfo {
                                 .key(2, KeyUse.READS),
                         StreamInfo::groups)
                 .sub(
-                        named("stream", -3, "5.0.0", "Describes a stream; FULL includes its entries, groups and consumers.")
+                        named(
+                                        "stream",
+                                        -3,
+                                        "5.0.0",
+                                        "Describes a stream; FULL includes its entries, groups and consumers.")
                                 .arguments("key [FULL=full([COUNT=count:integer])]")
-                                .help(
-                                        "<key> [FULL [COUNT <count>]")
+                                .help("<key> [FULL [COUNT <count>]")
                                 .complexity("O(1)")
                                 .flags(READONLY)
                                 .key(2, KeyUse.READS),

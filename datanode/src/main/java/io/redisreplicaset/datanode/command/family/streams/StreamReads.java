@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.family.streams;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
@@ -30,14 +30,23 @@ final class StreamReads {
     private StreamReads() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.STREAM, "xread", -4, "5.0.0", "Reads the stream entries after an id, optionally blocking for new ones.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xread",
+                        -4,
+                        "5.0.0",
+                        "Reads the stream entries after an id, optionally blocking for new ones.")
                 .arguments("[COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... 'ID'...)")
                 .complexity("O(N)")
                 .flags(READONLY, BLOCKING)
                 .keys(ReadOptions.keySpec(1))
                 .runs(StreamReads::read));
-        table.add(define(CommandGroup.STREAM, 
-                        "xreadgroup", -7, "5.0.0", "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
+        table.add(define(
+                        CommandGroup.STREAM,
+                        "xreadgroup",
+                        -7,
+                        "5.0.0",
+                        "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
                 .arguments("""
                         GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
                         [NOACK] STREAMS=streams(key... 'ID'...)

@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.command.family.strings;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -19,7 +19,12 @@ final class LcsCommand {
     private LcsCommand() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.STRING, "lcs", -3, "7.0.0", "Computes the longest common subsequence of two strings.")
+        table.add(define(
+                        CommandGroup.STRING,
+                        "lcs",
+                        -3,
+                        "7.0.0",
+                        "Computes the longest common subsequence of two strings.")
                 .arguments("key1:key key2:key [LEN] [IDX] [MINMATCHLEN=len:integer] [WITHMATCHLEN]")
                 .complexity("O(N*M)")
                 .flags(READONLY)

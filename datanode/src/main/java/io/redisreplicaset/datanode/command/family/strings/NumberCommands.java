@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.command.family.strings;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -51,12 +51,13 @@ final class NumberCommands {
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(NumberCommands::decrBy));
-        table.add(define(CommandGroup.STRING, "incrbyfloat", 3, "2.6.0", "Adds a floating-point number to a key's value.")
-                .arguments("key increment:double")
-                .complexity("O(1)")
-                .flags(WRITE, DENYOOM, FAST)
-                .key(KeyUse.READS_AND_UPDATES)
-                .runs(NumberCommands::incrByFloat));
+        table.add(
+                define(CommandGroup.STRING, "incrbyfloat", 3, "2.6.0", "Adds a floating-point number to a key's value.")
+                        .arguments("key increment:double")
+                        .complexity("O(1)")
+                        .flags(WRITE, DENYOOM, FAST)
+                        .key(KeyUse.READS_AND_UPDATES)
+                        .runs(NumberCommands::incrByFloat));
     }
 
     private static void decrBy(Invocation in) {

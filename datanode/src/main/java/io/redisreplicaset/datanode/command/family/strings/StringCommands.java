@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.family.strings;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
@@ -8,13 +8,13 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -36,7 +36,12 @@ public final class StringCommands {
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(StringCommands::get));
-        table.add(define(CommandGroup.STRING, "set", -3, "1.0.0", "Stores a string in a key, replacing a value of any type.")
+        table.add(define(
+                        CommandGroup.STRING,
+                        "set",
+                        -3,
+                        "1.0.0",
+                        "Stores a string in a key, replacing a value of any type.")
                 .arguments("""
                         key value [condition(NX|XX)@2.6.12] [GET@6.2.0]
                         [expiration(EX=seconds:integer@2.6.12|PX=milliseconds:integer@2.6.12|
@@ -90,7 +95,12 @@ public final class StringCommands {
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::deleteIfEqual));
-        table.add(define(CommandGroup.STRING, "getex", -2, "6.2.0", "Reads a key's string value, and optionally changes its TTL.")
+        table.add(define(
+                        CommandGroup.STRING,
+                        "getex",
+                        -2,
+                        "6.2.0",
+                        "Reads a key's string value, and optionally changes its TTL.")
                 .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
@@ -148,7 +158,12 @@ public final class StringCommands {
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.OVERWRITES))
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSet));
-        table.add(define(CommandGroup.STRING, "msetnx", -3, "1.0.1", "Stores strings in several keys, unless any of them exists.")
+        table.add(define(
+                        CommandGroup.STRING,
+                        "msetnx",
+                        -3,
+                        "1.0.1",
+                        "Stores strings in several keys, unless any of them exists.")
                 .arguments("key_value(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_min")

@@ -1,28 +1,28 @@
 package io.redisreplicaset.datanode.command.family.transactions;
-import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.EXECUTES;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.SKIP_SLOWLOG;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.STREAM_FRAMING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.TRANSACTION;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
-import io.redisreplicaset.datanode.command.client.Client;
-import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.notify.WatchTable;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
+import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.command.spec.KeyUse;
 
 /// MULTI queues commands, and EXEC runs them unless a watched key has changed.
 public final class TransactionCommands {
@@ -36,11 +36,21 @@ public final class TransactionCommands {
         table.add(define(CommandGroup.TRANSACTIONS, "exec", 1, "1.2.0", "Runs the queued commands.")
                 .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, STREAM_FRAMING)
                 .runs(TransactionCommands::exec));
-        table.add(define(CommandGroup.TRANSACTIONS, "discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
+        table.add(define(
+                        CommandGroup.TRANSACTIONS,
+                        "discard",
+                        1,
+                        "2.0.0",
+                        "Cancels the transaction and drops its queued commands.")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, STREAM_FRAMING)
                 .runs(TransactionCommands::discard));
-        table.add(define(CommandGroup.TRANSACTIONS, "watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
+        table.add(define(
+                        CommandGroup.TRANSACTIONS,
+                        "watch",
+                        -2,
+                        "2.2.0",
+                        "Makes the next transaction fail if any of the keys changes.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION)

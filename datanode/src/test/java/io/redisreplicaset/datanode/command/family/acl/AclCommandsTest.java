@@ -128,11 +128,14 @@ final class AclCommandsTest {
     void the_configuration_gets_a_line_for_each_user_that_requirepass_does_not_make() {
         admin.send("CONFIG SET requirepass secret");
         admin.send("ACL SETUSER bob +get");
-        assertThat(node.core.clientState().access().linesForConfig()).containsExactly("user bob off resetchannels -@all +get");
+        assertThat(node.core.clientState().access().linesForConfig())
+                .containsExactly("user bob off resetchannels -@all +get");
 
         admin.send("ACL SETUSER default -flushall");
 
-        assertThat(node.core.clientState().access().linesForConfig()).hasSize(2).anyMatch(line -> line.endsWith(" +@all -flushall"));
+        assertThat(node.core.clientState().access().linesForConfig())
+                .hasSize(2)
+                .anyMatch(line -> line.endsWith(" +@all -flushall"));
     }
 
     @Test

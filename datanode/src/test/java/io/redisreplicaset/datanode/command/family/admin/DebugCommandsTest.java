@@ -48,7 +48,8 @@ final class DebugCommandsTest {
 
         client.send("DEBUG PAUSE-CRON 0");
         node.advanceTime(200);
-        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick")).isEqualTo(1);
+        assertThat(Collections.frequency(node.dependencies.recordedCalls, "tick"))
+                .isEqualTo(1);
     }
 
     @Test

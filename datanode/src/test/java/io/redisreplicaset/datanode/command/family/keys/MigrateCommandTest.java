@@ -225,12 +225,14 @@ final class MigrateCommandTest {
         client.send("SET k v");
         long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 k 0 0");
-        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isGreaterThan(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes())
+                .isGreaterThan(taken);
 
         client.disconnect();
 
         assertThat(transfer().hasEnded()).isTrue();
-        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes())
+                .isEqualTo(taken);
         transfer().answered(null);
         node.runIteration();
         assertThat(other.send("EXISTS k")).isEqualTo(":1");
@@ -242,7 +244,8 @@ final class MigrateCommandTest {
         long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 a 0 0");
         taken();
-        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes())
+                .isEqualTo(taken);
 
         assertThat(client.send("MIGRATE host 6379 b 0 0")).isEmpty();
         assertThat(taken()).isEqualTo("+OK");

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command.family.shared;
-import io.redisreplicaset.datanode.command.spec.CommandSpec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.util.List;
