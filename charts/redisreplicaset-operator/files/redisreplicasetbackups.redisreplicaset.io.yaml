@@ -44,7 +44,7 @@ spec:
         description: One backup of a RedisReplicaSet. Deleting it removes no file.
         properties:
           spec:
-            description: "What is backed up, and where to."
+            description: "The set to back up, and the destination."
             properties:
               jobMetadata:
                 description: Labels and annotations of this backup's Jobs and their pods. They override spec.backup.jobMetadata of the set.
@@ -72,20 +72,20 @@ spec:
                   message: "every key has the syntax of an annotation's, and none belongs to the operator"
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               setName:
-                description: The RedisReplicaSet of the same namespace that is backed up.
+                description: "The RedisReplicaSet to back up, in the same namespace."
                 maxLength: 50
                 pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
                 type: string
               store:
-                description: "Where the backup goes. Default: spec.backup.store of the set."
+                description: "The bucket or PVC that stores the backup. Default: spec.backup.store of the set."
                 properties:
                   claimName:
-                    description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                    description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                     type: string
                   s3:
-                    description: "A bucket of S3, or of any server that speaks its protocol."
+                    description: A bucket in S3 or an S3-compatible object store.
                     properties:
                       bucket:
                         description: Name of the bucket. It must exist.
@@ -103,7 +103,7 @@ spec:
                         pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
                         type: string
                       prefix:
-                        description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                        description: "Key prefix of new backups, for example clusters/prod."
                         maxLength: 256
                         pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
                         type: string
@@ -164,18 +164,18 @@ spec:
             - message: "a backup cannot be changed: make another one"
               rule: self == oldSelf
           status:
-            description: "How far the backup is, and where."
+            description: The progress and location of the backup.
             properties:
               attempts:
-                description: Number of attempts that were begun; each has a Job and a file of its own.
+                description: Number of attempts started. Each has its own Job and file.
                 format: int32
                 type: integer
               bytes:
-                description: Size of that file.
+                description: Size of the RDB file in bytes.
                 format: int64
                 type: integer
               conditions:
-                description: Whether it is completed.
+                description: "The Completed condition, for kubectl wait."
                 items:
                   properties:
                     lastTransitionTime:
@@ -183,11 +183,11 @@ spec:
                       format: date-time
                       type: string
                     message:
-                      description: "One sentence why, for a person."
+                      description: A human-readable explanation.
                       maxLength: 1024
                       type: string
                     reason:
-                      description: The phase.
+                      description: The backup's phase.
                       maxLength: 128
                       type: string
                     status:
@@ -218,15 +218,15 @@ spec:
                 maxLength: 1024
                 type: string
               node:
-                description: The node that it is taken from.
+                description: The data node that the backup is taken from.
                 maxLength: 63
                 type: string
               path:
-                description: "Path of the RDB file in that bucket or volume, once it is whole."
+                description: Path of the RDB file in the bucket or PVC. Set once the file is complete.
                 maxLength: 1024
                 type: string
               phase:
-                description: How far the backup is.
+                description: The backup's lifecycle phase.
                 enum:
                 - Completed
                 - Expiring
@@ -235,11 +235,11 @@ spec:
                 - Running
                 type: string
               setUid:
-                description: UID of the set that it is taken of.
+                description: UID of the RedisReplicaSet that is backed up.
                 maxLength: 64
                 type: string
               sha256:
-                description: "Its SHA-256, which also stands in <path>.sha256."
+                description: "SHA-256 checksum of the RDB file, also stored in <path>.sha256."
                 maxLength: 64
                 type: string
               startedAt:
@@ -247,15 +247,15 @@ spec:
                 format: date-time
                 type: string
               store:
-                description: Where it is kept.
+                description: The bucket or PVC that stores the backup.
                 properties:
                   claimName:
-                    description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                    description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                     type: string
                   s3:
-                    description: "A bucket of S3, or of any server that speaks its protocol."
+                    description: A bucket in S3 or an S3-compatible object store.
                     properties:
                       bucket:
                         description: Name of the bucket. It must exist.
@@ -273,7 +273,7 @@ spec:
                         pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
                         type: string
                       prefix:
-                        description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                        description: "Key prefix of new backups, for example clusters/prod."
                         maxLength: 256
                         pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
                         type: string

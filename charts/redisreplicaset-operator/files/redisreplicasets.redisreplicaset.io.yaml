@@ -66,20 +66,20 @@ spec:
         description: "A set of data nodes that hold the same data: one master, and the replicas that follow it."
         properties:
           spec:
-            description: What the user wants.
+            description: The desired state.
             properties:
               affinity:
                 description: "Scheduling constraints, as in a pod. They apply in addition to the spread over Kubernetes nodes."
                 properties:
                   nodeAffinity:
-                    description: "Which Kubernetes nodes suit, by their labels."
+                    description: Selects Kubernetes nodes by their labels.
                     properties:
                       preferredDuringSchedulingIgnoredDuringExecution:
-                        description: "Wishes: the scheduler adds up their weights."
+                        description: "Preferences: the scheduler adds up their weights."
                         items:
                           properties:
                             preference:
-                              description: The nodes that are wished for.
+                              description: The preferred Kubernetes nodes.
                               properties:
                                 matchExpressions:
                                   description: Conditions on labels; all must hold.
@@ -94,7 +94,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -118,7 +118,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -131,7 +131,7 @@ spec:
                                   x-kubernetes-list-type: atomic
                               type: object
                             weight:
-                              description: "How much the wish counts, 1 to 100."
+                              description: "Weight of the preference, 1 to 100."
                               format: int32
                               type: integer
                           type: object
@@ -139,7 +139,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       requiredDuringSchedulingIgnoredDuringExecution:
-                        description: "Demands: no pod is scheduled against them."
+                        description: Requirements that the scheduler must meet.
                         properties:
                           nodeSelectorTerms:
                             description: Terms of which one must hold.
@@ -158,7 +158,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -182,7 +182,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -200,14 +200,14 @@ spec:
                         type: object
                     type: object
                   podAffinity:
-                    description: Near which pods a data node should run.
+                    description: Pods that a data node should run near.
                     properties:
                       preferredDuringSchedulingIgnoredDuringExecution:
-                        description: "Wishes: the scheduler adds up their weights."
+                        description: "Preferences: the scheduler adds up their weights."
                         items:
                           properties:
                             podAffinityTerm:
-                              description: The pods that are meant.
+                              description: The pods that the term selects.
                               properties:
                                 labelSelector:
                                   description: Selects the pods by their labels.
@@ -225,7 +225,7 @@ spec:
                                             maxLength: 1024
                                             type: string
                                           values:
-                                            description: What the key is compared with.
+                                            description: The values to compare with.
                                             items:
                                               maxLength: 1024
                                               type: string
@@ -276,7 +276,7 @@ spec:
                                             maxLength: 1024
                                             type: string
                                           values:
-                                            description: What the key is compared with.
+                                            description: The values to compare with.
                                             items:
                                               maxLength: 1024
                                               type: string
@@ -304,12 +304,12 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 topologyKey:
-                                  description: "Node label that says what \"the same place\" is, such as kubernetes.io/hostname."
+                                  description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
                                   maxLength: 1024
                                   type: string
                               type: object
                             weight:
-                              description: "How much the wish counts, 1 to 100."
+                              description: "Weight of the preference, 1 to 100."
                               format: int32
                               type: integer
                           type: object
@@ -317,7 +317,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       requiredDuringSchedulingIgnoredDuringExecution:
-                        description: "Demands: no pod is scheduled against them."
+                        description: Requirements that the scheduler must meet.
                         items:
                           properties:
                             labelSelector:
@@ -336,7 +336,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -387,7 +387,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -415,7 +415,7 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             topologyKey:
-                              description: "Node label that says what \"the same place\" is, such as kubernetes.io/hostname."
+                              description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
                               maxLength: 1024
                               type: string
                           type: object
@@ -424,14 +424,14 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   podAntiAffinity:
-                    description: Away from which pods a data node should run.
+                    description: Pods that a data node should run apart from.
                     properties:
                       preferredDuringSchedulingIgnoredDuringExecution:
-                        description: "Wishes: the scheduler adds up their weights."
+                        description: "Preferences: the scheduler adds up their weights."
                         items:
                           properties:
                             podAffinityTerm:
-                              description: The pods that are meant.
+                              description: The pods that the term selects.
                               properties:
                                 labelSelector:
                                   description: Selects the pods by their labels.
@@ -449,7 +449,7 @@ spec:
                                             maxLength: 1024
                                             type: string
                                           values:
-                                            description: What the key is compared with.
+                                            description: The values to compare with.
                                             items:
                                               maxLength: 1024
                                               type: string
@@ -500,7 +500,7 @@ spec:
                                             maxLength: 1024
                                             type: string
                                           values:
-                                            description: What the key is compared with.
+                                            description: The values to compare with.
                                             items:
                                               maxLength: 1024
                                               type: string
@@ -528,12 +528,12 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 topologyKey:
-                                  description: "Node label that says what \"the same place\" is, such as kubernetes.io/hostname."
+                                  description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
                                   maxLength: 1024
                                   type: string
                               type: object
                             weight:
-                              description: "How much the wish counts, 1 to 100."
+                              description: "Weight of the preference, 1 to 100."
                               format: int32
                               type: integer
                           type: object
@@ -541,7 +541,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       requiredDuringSchedulingIgnoredDuringExecution:
-                        description: "Demands: no pod is scheduled against them."
+                        description: Requirements that the scheduler must meet.
                         items:
                           properties:
                             labelSelector:
@@ -560,7 +560,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -611,7 +611,7 @@ spec:
                                         maxLength: 1024
                                         type: string
                                       values:
-                                        description: What the key is compared with.
+                                        description: The values to compare with.
                                         items:
                                           maxLength: 1024
                                           type: string
@@ -639,7 +639,7 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             topologyKey:
-                              description: "Node label that says what \"the same place\" is, such as kubernetes.io/hostname."
+                              description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
                               maxLength: 1024
                               type: string
                           type: object
@@ -655,23 +655,23 @@ spec:
                     description: The user `default`. A change is applied without a restart.
                     properties:
                       passwordless:
-                        description: "When true every client that can reach the set is the user `default`, without a password. All other users still need theirs. Default: false."
+                        description: "If true, every client that can reach the set is logged in as the user `default`, without a password. All other users still need theirs. Default: false."
                         type: boolean
                       rules:
-                        description: "Keys, channels and commands as ACL SETUSER takes them, for example `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`."
+                        description: "Rules for keys, channels and commands in ACL SETUSER syntax, for example `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`."
                         maxLength: 1024
                         minLength: 1
                         pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
                         type: string
                     type: object
                   rotationGraceSeconds:
-                    description: "How long a replaced password of an application still logs in, from when all nodes take the new one. Default: 3600."
+                    description: "How long an application's old password stays valid after all data nodes accept the new one. Default: 3600."
                     format: int32
                     maximum: 2592000
                     minimum: 0
                     type: integer
                   secretRef:
-                    description: "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth. The reference cannot be changed once the set has started; to change the password in the Secret rotates it."
+                    description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. The reference cannot be changed once the set has started. To rotate the password, change it in the Secret."
                     properties:
                       key:
                         default: password
@@ -698,13 +698,13 @@ spec:
                           pattern: "^[A-Za-z0-9][A-Za-z0-9_.@-]*$"
                           type: string
                         rules:
-                          description: "Keys, channels and commands as ACL SETUSER takes them, for example `~cart:* +@read`. No passwords."
+                          description: "Rules for keys, channels and commands in ACL SETUSER syntax, for example `~cart:* +@read`. No passwords."
                           maxLength: 1024
                           minLength: 1
                           pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
                           type: string
                         secretRef:
-                          description: A Secret of the same namespace that holds the user's password.
+                          description: A Secret in the same namespace that holds the user's password.
                           properties:
                             key:
                               default: password
@@ -764,26 +764,26 @@ spec:
                       message: "every key has the syntax of an annotation's, and none belongs to the operator"
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   keep:
-                    description: "How many good backups of the schedule are kept; older ones are removed from the store. Those made on request are never removed. Default: 7."
+                    description: "The number of completed scheduled backups to keep; older ones are deleted from the store. On-demand backups are never deleted. Default: 7."
                     format: int32
                     maximum: 365
                     minimum: 1
                     type: integer
                   schedule:
-                    description: "When a backup is taken: the five fields of cron, in UTC, for example \"0 3 * * *\". The first one is taken at once. Default: only on request."
+                    description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
                     maxLength: 128
                     pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
                     type: string
                   store:
-                    description: Where the backups of this set go.
+                    description: The bucket or PVC that stores this set's backups.
                     properties:
                       claimName:
-                        description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                        description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                         maxLength: 253
                         pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                         type: string
                       s3:
-                        description: "A bucket of S3, or of any server that speaks its protocol."
+                        description: A bucket in S3 or an S3-compatible object store.
                         properties:
                           bucket:
                             description: Name of the bucket. It must exist.
@@ -801,7 +801,7 @@ spec:
                             pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
                             type: string
                           prefix:
-                            description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                            description: "Key prefix of new backups, for example clusters/prod."
                             maxLength: 256
                             pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
                             type: string
@@ -856,7 +856,7 @@ spec:
                     - message: has either s3 or claimName
                       rule: has(self.s3) != has(self.claimName)
                   timeoutSeconds:
-                    description: "How long one attempt may take. Default: 3600."
+                    description: "The timeout of one backup attempt. Default: 3600."
                     format: int32
                     maximum: 86400
                     minimum: 30
@@ -865,36 +865,36 @@ spec:
                 - store
                 type: object
               bootstrap:
-                description: "What a new set begins with. Once it has begun this has no effect, and may be removed."
+                description: "Initial data of a new set. Ignored once the set has started, and may then be removed."
                 properties:
                   fromBackup:
-                    description: The backup that the set begins with. It has no master until that is restored.
+                    description: The backup to restore into a new set. The set has no master until the restore completes.
                     properties:
                       name:
-                        description: A RedisReplicaSetBackup of the same namespace. The set waits until it is completed.
+                        description: A RedisReplicaSetBackup in the same namespace. The set waits until that backup has completed.
                         maxLength: 253
                         pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                         type: string
                       path:
-                        description: "Its whole path in that bucket or volume, the prefix included."
+                        description: "The backup's full path in the bucket or PVC, including the prefix."
                         maxLength: 1024
                         pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
                         type: string
                       sha256:
-                        description: "The checksum that it must have. Default: that in <path>.sha256."
+                        description: "The backup's expected SHA-256 checksum. Default: the value in <path>.sha256."
                         maxLength: 64
                         pattern: "^[0-9a-f]{64}$"
                         type: string
                       store:
-                        description: "In the place of name, as in another cluster: where the backup is kept."
+                        description: "The bucket or PVC that holds the backup. Use it with path instead of name, for example to restore in another cluster."
                         properties:
                           claimName:
-                            description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                            description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
                             maxLength: 253
                             pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                             type: string
                           s3:
-                            description: "A bucket of S3, or of any server that speaks its protocol."
+                            description: A bucket in S3 or an S3-compatible object store.
                             properties:
                               bucket:
                                 description: Name of the bucket. It must exist.
@@ -912,7 +912,7 @@ spec:
                                 pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
                                 type: string
                               prefix:
-                                description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                                description: "Key prefix of new backups, for example clusters/prod."
                                 maxLength: 256
                                 pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
                                 type: string
@@ -980,12 +980,12 @@ spec:
                   maxProperties: 0
                   pattern: "^-?([^-\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]*)?$"
                   x-kubernetes-preserve-unknown-fields: true
-                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, save for the few keys that a node reads only at its start."
+                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, except for the few keys that are read only at startup."
                 maxProperties: 64
                 type: object
               durability:
                 default: Async
-                description: "When a client hears OK. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority has it on disk, so that no power cut can lose it either; needs persistence too."
+                description: "When a write is acknowledged. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority has it on disk, so that no power cut can lose it either; needs persistence too."
                 enum:
                 - Async
                 - Quorum
@@ -995,7 +995,7 @@ spec:
                 default:
                   detectionTimeoutMillis: 2000
                   enabled: true
-                description: How a dead master is noticed and replaced.
+                description: Failure detection and automatic failover.
                 properties:
                   busyTimeoutMillis:
                     description: "How long one command or script may run. A busy master keeps its role until then. Past the limit a script that has not written is killed; otherwise the set fails over, and a data node that stays busy is restarted. Never less than detectionTimeoutMillis in effect. Default: 30000."
@@ -1005,23 +1005,23 @@ spec:
                     type: integer
                   detectionTimeoutMillis:
                     default: 2000
-                    description: How long a node may be silent before its peers say that it is dead. A closed connection counts at once.
+                    description: How long a node may be unresponsive before its peers report it down. A closed connection counts at once.
                     format: int32
                     maximum: 60000
                     minimum: 200
                     type: integer
                   enabled:
                     default: true
-                    description: Whether a dead master is replaced without anyone asking. When false the set waits for its master.
+                    description: Whether a failed master is replaced automatically. When false the set waits for its master to return.
                     type: boolean
                   isolation:
-                    description: "What a master does that hears fewer than a majority of its set. CloseWrites refuses reads and writes after the isolation timeout, which bounds what a partition can lose, and has no effect with fewer than three voters; KeepWriting goes on. Default: CloseWrites from three replicas up, KeepWriting below."
+                    description: "What a master does when it cannot reach a majority of its set. CloseWrites refuses reads and writes after the isolation timeout, which bounds what a partition can lose, and has no effect with fewer than three voters; KeepWriting keeps serving. Default: CloseWrites from three replicas up, KeepWriting below."
                     enum:
                     - CloseWrites
                     - KeepWriting
                     type: string
                   isolationTimeoutMillis:
-                    description: "How long a master that hears no majority still executes reads and writes. Default: detectionTimeoutMillis."
+                    description: "How long a master that cannot reach a majority still executes reads and writes. Default: detectionTimeoutMillis."
                     format: int32
                     maximum: 60000
                     minimum: 200
@@ -1029,7 +1029,7 @@ spec:
                 type: object
               hibernated:
                 default: false
-                description: "When true all nodes save and end, the master first; volumes, Services and Secrets stay. False brings the set back with its data. Needs persistence."
+                description: "When true all data nodes save and shut down, the master first; PVCs, Services and Secrets are kept. False restarts the set with its data. Requires persistence."
                 type: boolean
               image:
                 description: "Image of the data node. Default: the one that the operator is configured with, so an upgrade of the operator brings a rolling update."
@@ -1071,10 +1071,10 @@ spec:
               networkPolicy:
                 default:
                   enabled: false
-                description: Who may connect to the nodes.
+                description: A NetworkPolicy that restricts access to the data nodes.
                 properties:
                   clientCidrs:
-                    description: "IP ranges of further clients, as the pods see their addresses."
+                    description: "IP ranges of additional clients, as the pods see their addresses."
                     items:
                       maxLength: 43
                       type: string
@@ -1082,7 +1082,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   clientNamespaces:
-                    description: "Namespaces whose pods may be clients. Default: that of the set."
+                    description: "Namespaces whose pods may be clients. Default: the set's namespace."
                     items:
                       maxLength: 63
                       type: string
@@ -1098,7 +1098,7 @@ spec:
                     type: object
                   enabled:
                     default: false
-                    description: "Whether a NetworkPolicy admits only the set's nodes, the operator and the clients named here. The port of health and metrics stays open."
+                    description: "Whether a NetworkPolicy admits only the set's nodes, the operator and the clients named here. The health and metrics port stays open."
                     type: boolean
                 type: object
                 x-kubernetes-validations:
@@ -1146,13 +1146,13 @@ spec:
                 type: object
               paused:
                 default: false
-                description: "When true the operator leaves the set alone: no failover, no repair, no change of any kind."
+                description: "Suspends reconciliation: no failover, no repair and no other change."
                 type: boolean
               persistence:
                 default:
                   enabled: false
                   reclaimPolicy: Retain
-                description: Where the data lives.
+                description: Persistent storage of the data nodes.
                 properties:
                   autoGrow:
                     description: Lets the volumes grow by half when one is 85 % full. Their StorageClass must allow expansion.
@@ -1161,7 +1161,7 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: The size beyond which no volume grows by itself.
+                        description: The maximum size to which a PVC is expanded automatically.
                         maxLength: 32
                         pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                         x-kubernetes-int-or-string: true
@@ -1170,15 +1170,15 @@ spec:
                     type: object
                   enabled:
                     default: false
-                    description: Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and goes with the pod. Cannot be changed once the set has started.
+                    description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Cannot be changed once the set has started.
                     type: boolean
                   fromVolumeSnapshot:
-                    description: "A VolumeSnapshot of this namespace whose data a new set begins with. Without effect on a set that has begun, or that finds retained volumes."
+                    description: A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set has already started or finds retained volumes.
                     maxLength: 253
                     type: string
                   reclaimPolicy:
                     default: Retain
-                    description: "What becomes of a volume when its node or the set is deleted: Retain keeps it, Delete removes it."
+                    description: "What happens to a volume when its node or the set is deleted: Retain keeps it, Delete removes it."
                     enum:
                     - Delete
                     - Retain
@@ -1192,12 +1192,12 @@ spec:
                     pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                     x-kubernetes-int-or-string: true
                   storageClassName:
-                    description: "StorageClass of the volumes. Default: that of the cluster. A change applies to new PVCs and to those that have no volume yet."
+                    description: "StorageClass of the volumes. Default: the cluster's default class. A change applies to new PVCs and to those that have no volume yet."
                     maxLength: 253
                     minLength: 1
                     type: string
                   volumeSnapshotClassName:
-                    description: "VolumeSnapshotClass of the snapshots that the annotation redisreplicaset.io/volume-snapshot asks for. Default: that of the cluster."
+                    description: "VolumeSnapshotClass of the snapshots that the annotation redisreplicaset.io/volume-snapshot asks for. Default: the cluster's default class."
                     maxLength: 253
                     type: string
                 type: object
@@ -1224,7 +1224,7 @@ spec:
                 additionalProperties:
                   maxLength: 4096
                   type: string
-                description: Further annotations of the pods. A change is applied without a restart.
+                description: Additional annotations of the pods. A change is applied without a restart.
                 maxProperties: 32
                 type: object
               podDisruptionBudget:
@@ -1239,7 +1239,7 @@ spec:
                     type: boolean
                   maxUnavailable:
                     default: 1
-                    description: How many nodes drains may take at a time. More than 1 must leave a majority.
+                    description: How many data nodes may be evicted at a time. A value above 1 must leave a majority.
                     format: int32
                     maximum: 4
                     minimum: 1
@@ -1249,14 +1249,14 @@ spec:
                 additionalProperties:
                   maxLength: 63
                   type: string
-                description: Further labels of the pods. A change is applied without a restart.
+                description: Additional labels of the pods. A change is applied without a restart.
                 maxProperties: 32
                 type: object
               podTemplate:
-                description: Further fields of the pods. A change is a rolling update.
+                description: Additional fields of the pods. A change is a rolling update.
                 properties:
                   containers:
-                    description: "Containers beside the node, as in a pod. They may mount the volume password, and data to read. Without a securityContext they get the restricted one of the node; none may ask for privileges, root or a port of the host."
+                    description: "Sidecar containers, as in a pod. They may mount the volume password, and the volume data read-only. The default securityContext is the data node's restricted one. Privileges, root and hostPort are not allowed."
                     items:
                       properties:
                         image:
@@ -1264,7 +1264,7 @@ spec:
                           maxLength: 1024
                           type: string
                         name:
-                          description: Its name in the pod.
+                          description: "The name, unique within the pod."
                           maxLength: 253
                           type: string
                         ports:
@@ -1293,7 +1293,7 @@ spec:
                               description: Must not be true.
                               type: boolean
                             appArmorProfile:
-                              description: What AppArmor lets it do.
+                              description: The AppArmor profile.
                               properties:
                                 type:
                                   description: Must not be Unconfined.
@@ -1303,7 +1303,7 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             capabilities:
-                              description: What it may do beyond an ordinary process.
+                              description: Linux capabilities to add or drop.
                               properties:
                                 add:
                                   description: None but NET_BIND_SERVICE.
@@ -1341,7 +1341,7 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             seccompProfile:
-                              description: Which system calls it may make.
+                              description: The seccomp profile.
                               properties:
                                 type:
                                   description: Must not be Unconfined.
@@ -1354,11 +1354,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         volumeMounts:
-                          description: The volumes that it sees.
+                          description: The container's volume mounts.
                           items:
                             properties:
                               mountPath:
-                                description: Where it is seen.
+                                description: The mount path in the container.
                                 maxLength: 1024
                                 type: string
                               name:
@@ -1366,7 +1366,7 @@ spec:
                                 maxLength: 253
                                 type: string
                               readOnly:
-                                description: Whether writing is refused.
+                                description: Whether the mount is read-only.
                                 type: boolean
                             required:
                             - mountPath
@@ -1387,7 +1387,7 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   env:
-                    description: "Further variables of the node's container, as in a pod."
+                    description: Additional environment variables of the data node's container.
                     items:
                       properties:
                         name:
@@ -1404,7 +1404,7 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   imagePullSecrets:
-                    description: Names of the Secrets with which the image is pulled.
+                    description: Names of the image pull Secrets.
                     items:
                       maxLength: 253
                       type: string
@@ -1412,7 +1412,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   initContainers:
-                    description: "Containers that run before the node, as in a pod, under the same rules. With restartPolicy Always they run beside it, and end after it."
+                    description: "Init containers, as in a pod, with the same restrictions as containers. With restartPolicy Always they are native sidecars, which stop after the data node."
                     items:
                       properties:
                         image:
@@ -1420,7 +1420,7 @@ spec:
                           maxLength: 1024
                           type: string
                         name:
-                          description: Its name in the pod.
+                          description: "The name, unique within the pod."
                           maxLength: 253
                           type: string
                         ports:
@@ -1449,7 +1449,7 @@ spec:
                               description: Must not be true.
                               type: boolean
                             appArmorProfile:
-                              description: What AppArmor lets it do.
+                              description: The AppArmor profile.
                               properties:
                                 type:
                                   description: Must not be Unconfined.
@@ -1459,7 +1459,7 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             capabilities:
-                              description: What it may do beyond an ordinary process.
+                              description: Linux capabilities to add or drop.
                               properties:
                                 add:
                                   description: None but NET_BIND_SERVICE.
@@ -1497,7 +1497,7 @@ spec:
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             seccompProfile:
-                              description: Which system calls it may make.
+                              description: The seccomp profile.
                               properties:
                                 type:
                                   description: Must not be Unconfined.
@@ -1510,11 +1510,11 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         volumeMounts:
-                          description: The volumes that it sees.
+                          description: The container's volume mounts.
                           items:
                             properties:
                               mountPath:
-                                description: Where it is seen.
+                                description: The mount path in the container.
                                 maxLength: 1024
                                 type: string
                               name:
@@ -1522,7 +1522,7 @@ spec:
                                 maxLength: 253
                                 type: string
                               readOnly:
-                                description: Whether writing is refused.
+                                description: Whether the mount is read-only.
                                 type: boolean
                             required:
                             - mountPath
@@ -1559,7 +1559,7 @@ spec:
                     items:
                       properties:
                         mountPath:
-                          description: Where it is seen.
+                          description: The mount path in the container.
                           maxLength: 1024
                           type: string
                         name:
@@ -1567,7 +1567,7 @@ spec:
                           maxLength: 253
                           type: string
                         readOnly:
-                          description: Whether writing is refused.
+                          description: Whether the mount is read-only.
                           type: boolean
                       required:
                       - mountPath
@@ -1578,21 +1578,21 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   volumes:
-                    description: "Further volumes, as in a pod, but no hostPath."
+                    description: "Additional volumes, as in a pod. hostPath is not allowed."
                     items:
                       properties:
                         hostPath:
                           description: Refused.
                           properties:
                             path:
-                              description: A folder of the host.
+                              description: A directory of the Kubernetes node.
                               maxLength: 1024
                               type: string
                           required: []
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         name:
-                          description: Its name in the pod.
+                          description: "The name, unique within the pod."
                           maxLength: 253
                           type: string
                       required:
@@ -1703,7 +1703,7 @@ spec:
                       maxLength: 32
                       pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                       x-kubernetes-int-or-string: true
-                    description: "What a node may not exceed. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                    description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
                     maxProperties: 16
                     type: object
                   requests:
@@ -1714,14 +1714,14 @@ spec:
                       maxLength: 32
                       pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                       x-kubernetes-int-or-string: true
-                    description: "What a node is guaranteed, for example cpu: 500m, memory: 1Gi."
+                    description: "Resource requests of each data node, for example cpu: 500m, memory: 1Gi."
                     maxProperties: 16
                     type: object
                 type: object
               services:
                 default:
                   type: ClusterIP
-                description: The Services of clients.
+                description: The Services that clients connect to.
                 properties:
                   allNodes:
                     description: "Creates <set>-all; {} is enough. It selects all data nodes, and each of them proxies to the master: for load balancers that register targets slowly, and for kubectl port-forward."
@@ -1784,7 +1784,7 @@ spec:
                     - SingleStack
                     type: string
                   loadBalancerSourceRanges:
-                    description: "The ranges of clients that the load balancers admit. Default: all."
+                    description: "Client CIDRs that the load balancers allow. Default: all."
                     items:
                       maxLength: 43
                       type: string
@@ -1824,7 +1824,7 @@ spec:
                       message: "every key has the syntax of an annotation's, and none belongs to the operator"
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   masterAliases:
-                    description: Names of your own for the master's Service. Each is a ClusterIP Service that selects the master. <set> remains.
+                    description: Additional names for the master's Service. Each is a ClusterIP Service that selects the master. <set> remains.
                     items:
                       maxLength: 63
                       type: string
@@ -1873,7 +1873,7 @@ spec:
                     description: "Whether the Sentinel port names the master by port 6378, whose connections survive a switchover, instead of 6379. Default: true for a new set; an existing set keeps its setting."
                     type: boolean
                   trafficDistribution:
-                    description: "PreferClose: <set>-ro leads to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
+                    description: "PreferClose: <set>-ro routes to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
                     enum:
                     - PreferClose
                     type: string
@@ -1906,7 +1906,7 @@ spec:
                   message: "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel"
                   rule: "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && !n.matches('^.*-(ro|all|nodes|sentinel)$'))"
               source:
-                description: "A Redis, a Valkey or another set that this one follows, read-only, until the annotation redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up."
+                description: "A Redis, a Valkey or another set to replicate from. This set is read-only until the annotation redisreplicaset.io/cutover. Existing data is replaced only after approval."
                 properties:
                   host:
                     description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
@@ -1916,7 +1916,7 @@ spec:
                     type: string
                   port:
                     default: 6379
-                    description: Its port.
+                    description: Port of the source's master.
                     format: int32
                     maximum: 65535
                     minimum: 1
@@ -1942,7 +1942,7 @@ spec:
                     description: "TLS to the source; {} is enough for a certificate of a public CA."
                     properties:
                       caSecretName:
-                        description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs that the node's Java knows."
+                        description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs in the JVM's trust store."
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1972,17 +1972,17 @@ spec:
                   rule: '!has(self.username) || has(self.secretRef)'
               terminationGracePeriodSeconds:
                 default: 30
-                description: How long a node that is told to stop may take to hand over mastership and to save its data.
+                description: How long a terminating data node may take to switch over and save its data.
                 format: int32
                 maximum: 3600
                 minimum: 1
                 type: integer
               tls:
-                description: "TLS for clients, between the nodes and from the operator; {} is enough. A running set gets it, or loses it, by three rolling updates. Certificates change without a restart."
+                description: "TLS for clients, between the nodes and from the operator; {} is enough. Enabling or disabling it on a running set takes three rolling updates. Certificates change without a restart."
                 properties:
                   allowPlain:
                     default: false
-                    description: "When true the same ports take clients without TLS too, for a migration. Nodes and operator use TLS all the same. A change is a rolling update."
+                    description: "When true the same ports also accept plaintext clients, for a migration. The data nodes and the operator still use TLS. A change is a rolling update."
                     type: boolean
                   caSecretName:
                     description: "A Secret whose ca.crt is trusted as well: the CA of clients, or that of secretName where that Secret has no ca.crt."
@@ -1990,14 +1990,14 @@ spec:
                     type: string
                   clientAuth:
                     default: None
-                    description: "Whether a TLS client must show a certificate of a trusted CA, besides its password. Optional checks one that is shown. A change is a rolling update."
+                    description: "Whether a TLS client must present a certificate from a trusted CA, in addition to its password. Optional verifies one if it is presented. A change is a rolling update."
                     enum:
                     - None
                     - Optional
                     - Required
                     type: string
                   dnsNames:
-                    description: "Further names in the operator's certificate, such as that of a load balancer. Those of the Services and pods are always in it."
+                    description: "Additional DNS names in the generated certificate, such as a load balancer's. The names of the Services and pods are always included."
                     items:
                       maxLength: 253
                       type: string
@@ -2005,7 +2005,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   secretName:
-                    description: "A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager writes it. Default: the operator makes a CA and a certificate, and renews both."
+                    description: "A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager writes it. Default: the operator generates a CA and a certificate, and renews both."
                     maxLength: 253
                     type: string
                 type: object
@@ -2026,11 +2026,11 @@ spec:
                   message: "is for the operator's certificate, and not for that of secretName"
                   rule: '!has(self.dnsNames) || size(self.dnsNames) == 0 || !has(self.secretName)'
               tolerations:
-                description: "Taints that the data nodes put up with, as in a pod."
+                description: "Tolerations of the data nodes, as in a pod."
                 items:
                   properties:
                     effect:
-                      description: "The taint's effect that is put up with. Default: all."
+                      description: "The taint effect to tolerate. Default: all."
                       maxLength: 1024
                       type: string
                     key:
@@ -2042,11 +2042,11 @@ spec:
                       maxLength: 1024
                       type: string
                     tolerationSeconds:
-                      description: "How long a NoExecute taint is put up with. Default: for ever."
+                      description: "How long a NoExecute taint is tolerated. Default: forever."
                       format: int64
                       type: integer
                     value:
-                      description: The taint's value that is put up with.
+                      description: The taint value to tolerate.
                       maxLength: 1024
                       type: string
                   type: object
@@ -2056,7 +2056,7 @@ spec:
               topology:
                 default:
                   type: Star
-                description: Who replicates from whom.
+                description: The replication topology.
                 properties:
                   maxFanOut:
                     description: "How many replicas a node of a Tree feeds. While a node is down, the one above it feeds its replicas as well. Default: 2."
@@ -2066,7 +2066,7 @@ spec:
                     type: integer
                   type:
                     default: Star
-                    description: "Star: every replica follows the master. Chain: each replica follows the one before it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut replicas. Can be changed at any time; nodes are pointed anew without a restart."
+                    description: "Star: every replica follows the master. Chain: each replica follows the one before it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut replicas. Can be changed at any time; replicas are repointed without a restart."
                     enum:
                     - Chain
                     - Star
@@ -2103,7 +2103,7 @@ spec:
                                 maxLength: 1024
                                 type: string
                               values:
-                                description: What the key is compared with.
+                                description: The values to compare with.
                                 items:
                                   maxLength: 1024
                                   type: string
@@ -2131,11 +2131,11 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     maxSkew:
-                      description: By how many pods two places may differ.
+                      description: Maximum difference in pods between two topology domains.
                       format: int32
                       type: integer
                     minDomains:
-                      description: How many places the pods must be spread over at least.
+                      description: Minimum number of topology domains.
                       format: int32
                       type: integer
                     nodeAffinityPolicy:
@@ -2147,7 +2147,7 @@ spec:
                       maxLength: 1024
                       type: string
                     topologyKey:
-                      description: "Node label that says what \"the same place\" is, such as kubernetes.io/hostname."
+                      description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
                       maxLength: 1024
                       type: string
                     whenUnsatisfiable:
@@ -2166,7 +2166,7 @@ spec:
                 properties:
                   master:
                     default: Automatic
-                    description: "Automatic: the master hands over and is replaced once the replicas are. Supervised: that step waits until the annotation redisreplicaset.io/approve-master-update names status.revision."
+                    description: "Automatic: the master switches over and is replaced after the replicas. Supervised: that step waits until the annotation redisreplicaset.io/approve-master-update names status.revision."
                     enum:
                     - Automatic
                     - Supervised
@@ -2505,13 +2505,13 @@ spec:
           status:
             default:
               observedGeneration: 0
-            description: What the operator knows and remembers.
+            description: The observed state and the failover record.
             properties:
               acceptedSpec:
                 description: The last valid spec. The operator continues with it while the spec is invalid.
                 properties:
                   generation:
-                    description: The generation of that spec.
+                    description: The metadata.generation of the last valid spec.
                     format: int64
                     type: integer
                   json:
@@ -2523,7 +2523,7 @@ spec:
                 - json
                 type: object
               conditions:
-                description: What holds and what does not.
+                description: The conditions of the set.
                 items:
                   properties:
                     lastTransitionTime:
@@ -2531,15 +2531,15 @@ spec:
                       format: date-time
                       type: string
                     message:
-                      description: "One sentence why, for a person."
+                      description: Human-readable explanation.
                       maxLength: 1024
                       type: string
                     observedGeneration:
-                      description: The generation of the spec that this was judged by.
+                      description: The metadata.generation that this condition is based on.
                       format: int64
                       type: integer
                     reason:
-                      description: One word why.
+                      description: "Machine-readable reason, in CamelCase."
                       maxLength: 128
                       minLength: 1
                       type: string
@@ -2551,7 +2551,7 @@ spec:
                       - Unknown
                       type: string
                     type:
-                      description: What the condition is about.
+                      description: Type of the condition.
                       enum:
                       - Accepted
                       - BackedUp
@@ -2599,7 +2599,7 @@ spec:
                       maxLength: 32
                       pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                       x-kubernetes-int-or-string: true
-                    description: "What a node may not exceed. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                    description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
                     maxProperties: 16
                     type: object
                   requests:
@@ -2610,7 +2610,7 @@ spec:
                       maxLength: 32
                       pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                       x-kubernetes-int-or-string: true
-                    description: "What a node is guaranteed, for example cpu: 500m, memory: 1Gi."
+                    description: "Resource requests of each data node, for example cpu: 500m, memory: 1Gi."
                     maxProperties: 16
                     type: object
                 type: object
@@ -2622,19 +2622,19 @@ spec:
                 - QuorumFsync
                 type: string
               epoch:
-                description: The highest epoch that was ever reserved; each mastership has one of its own.
+                description: The highest epoch reserved so far. Each change of master or voters uses a new epoch.
                 format: int64
                 type: integer
               failover:
                 description: "The change of master, or of voters, that is under way."
                 properties:
                   coordinator:
-                    description: The incarnation of the operator that runs it; nobody else may use its promises.
+                    description: ID of the operator process that runs this election. No other process may use its votes.
                     maxLength: 128
                     minLength: 1
                     type: string
                   detectMillis:
-                    description: "How long the old master had been silent when it was judged dead, in milliseconds; -1 if unknown."
+                    description: "How long the old master had been unresponsive when it was declared down, in milliseconds; -1 if unknown."
                     format: int64
                     type: integer
                   epoch:
@@ -2642,7 +2642,7 @@ spec:
                     format: int64
                     type: integer
                   from:
-                    description: The master before it.
+                    description: The previous master.
                     properties:
                       name:
                         description: Name of the node.
@@ -2659,7 +2659,7 @@ spec:
                     - nodeId
                     type: object
                   kind:
-                    description: What it is for.
+                    description: Kind of the change.
                     enum:
                     - Bootstrap
                     - Failover
@@ -2667,23 +2667,23 @@ spec:
                     - Voters
                     type: string
                   reason:
-                    description: Why it began.
+                    description: Why the change was started.
                     maxLength: 256
                     minLength: 1
                     type: string
                   stage:
-                    description: How far it has come.
+                    description: Current stage of the change.
                     enum:
                     - Fencing
                     - Pausing
                     - Promoting
                     type: string
                   startedAt:
-                    description: "When it began, by the clock of the coordinator."
+                    description: "Start time, by the operator's clock."
                     format: date-time
                     type: string
                   target:
-                    description: The node that is to be master; in stage Promoting the only one that may.
+                    description: The intended master. In stage Promoting no other node may be promoted.
                     properties:
                       name:
                         description: Name of the node.
@@ -2700,10 +2700,10 @@ spec:
                     - nodeId
                     type: object
                   voters:
-                    description: The voters to be; in stage Promoting those that the target was told.
+                    description: "The new voters. In stage Promoting, those that are sent to the target."
                     properties:
                       members:
-                        description: "The voters, by the identity of their disks."
+                        description: "The voters, identified by disk ID."
                         items:
                           properties:
                             name:
@@ -2746,22 +2746,22 @@ spec:
                 format: int32
                 type: integer
               image:
-                description: The image that the set runs. A pod that is made anew gets this one; the default of a later operator takes its place by a rolling update.
+                description: "The image that the set runs, also used for re-created pods. The default image of a newer operator replaces it by a rolling update."
                 maxLength: 512
                 type: string
               lastDataLoss:
-                description: "When the set last went on without data that it had: by allow-data-loss, or because a cache lost all its disks."
+                description: "The last time that the set continued after losing data, for example by allow-data-loss or because a cache lost all its disks."
                 properties:
                   at:
-                    description: When it was.
+                    description: When the data loss was recorded.
                     format: date-time
                     type: string
                   epoch:
-                    description: The epoch of the first master without it.
+                    description: Epoch of the first master after the data loss.
                     format: int64
                     type: integer
                   how:
-                    description: Who or what decided that.
+                    description: What caused or approved the data loss.
                     maxLength: 256
                     minLength: 1
                     type: string
@@ -2778,25 +2778,25 @@ spec:
                     format: date-time
                     type: string
                   detectMillis:
-                    description: "From the last sign of life of the old master to the decision, in milliseconds; -1 if unknown."
+                    description: Milliseconds from when the old master was last seen alive until it was declared down; -1 if unknown.
                     format: int64
                     type: integer
                   from:
-                    description: Name of the master before it.
+                    description: Name of the previous master.
                     maxLength: 63
                     type: string
                   reason:
-                    description: Why it was.
+                    description: Why the master changed.
                     maxLength: 256
                     minLength: 1
                     type: string
                   to:
-                    description: Name of the master after it.
+                    description: Name of the new master.
                     maxLength: 63
                     minLength: 1
                     type: string
                   totalMillis:
-                    description: "From the last sign of life of the old master to the new one's first open write, in milliseconds; -1 if unknown."
+                    description: Milliseconds from when the old master was last seen alive until the new one accepted writes; -1 if unknown.
                     format: int64
                     type: integer
                 required:
@@ -2811,15 +2811,15 @@ spec:
                 maxLength: 63
                 type: string
               masterEpoch:
-                description: The epoch that it was promoted in.
+                description: The epoch in which the master was promoted.
                 format: int64
                 type: integer
               masterNodeId:
-                description: Identity of its disk.
+                description: ID of the master's disk.
                 maxLength: 40
                 type: string
               masterSince:
-                description: Since when it is.
+                description: When the master was promoted.
                 format: date-time
                 type: string
               nodes:
@@ -2833,7 +2833,7 @@ spec:
                       description: Whether it can prove that it holds every write that it ever acknowledged.
                       type: boolean
                     linkStatus:
-                      description: How its link to its upstream is.
+                      description: State of its replication link.
                       enum:
                       - down
                       - none
@@ -2846,18 +2846,18 @@ spec:
                       minLength: 1
                       type: string
                     nodeId:
-                      description: Identity of its disk. Voters are these.
+                      description: "ID of its disk, which identifies it as a voter."
                       maxLength: 40
                       type: string
                     ready:
                       description: "Whether its pod is ready: it knows its role, is not busy and, as a replica, is synced."
                       type: boolean
                     revision:
-                      description: Revision of the spec that its pod was made from.
+                      description: Spec revision that its pod was created from.
                       maxLength: 63
                       type: string
                     role:
-                      description: What it is in the set.
+                      description: Role of the data node.
                       enum:
                       - fenced
                       - joining
@@ -2865,14 +2865,14 @@ spec:
                       - replica
                       type: string
                     runId:
-                      description: Identity of its process; another one after each restart.
+                      description: ID of its process. Changes at each restart.
                       maxLength: 40
                       type: string
                     stalled:
                       description: "Whether it is a replica that answers, but has applied none of its upstream's writes for the detection timeout or longer."
                       type: boolean
                     upstream:
-                      description: "Name of the node that it follows, or the address if that is none of the set's."
+                      description: "Name of the node that it replicates from, or the address if that is outside the set."
                       maxLength: 320
                       type: string
                   required:
@@ -2884,11 +2884,11 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: The generation of the spec that this status was judged by.
+                description: The metadata.generation that this status is based on.
                 format: int64
                 type: integer
               phase:
-                description: "One word for the whole set, the most urgent truth first."
+                description: "Summary of the set's state. If several phases apply, the most urgent one."
                 enum:
                 - Blocked
                 - Creating
@@ -2928,18 +2928,18 @@ spec:
                 maxLength: 512
                 type: string
               source:
-                description: "How the set stands to spec.source, or to another set that has taken its writes over."
+                description: "State of replication from spec.source, or of a cut-over to another set."
                 properties:
                   dataName:
-                    description: "What the annotations replace-data and cutover=force: call the data that the set holds now. It changes with the master, and with each copy."
+                    description: "ID of the set's current data, for the annotations replace-data and cutover=force:. It changes with the master and with each full sync."
                     maxLength: 40
                     type: string
                   lagSeconds:
-                    description: "At least so many seconds of the source's writes may be missing, in coarse steps. The metrics of the master are exact."
+                    description: "Replication lag behind the source in seconds, rounded down to coarse steps. The master's metrics have the exact value."
                     format: int64
                     type: integer
                   state:
-                    description: One word for it; the condition SourceLinked has the sentence.
+                    description: State of replication from the source. The condition SourceLinked has details.
                     enum:
                     - Connecting
                     - Copying
@@ -2958,14 +2958,14 @@ spec:
                 format: int64
                 type: integer
               tls:
-                description: "The certificate of the nodes, where they have one."
+                description: "TLS mode and certificate of the data nodes, if they have one."
                 properties:
                   certificate:
                     description: SHA-256 of the certificate that the nodes are given.
                     maxLength: 64
                     type: string
                   mode:
-                    description: "How far every node has come. Plain: no TLS yet. Allowed: clients may use it. Preferred: the nodes use it too. Required: nothing else is taken."
+                    description: "The TLS mode that every node has reached. Plain: no TLS. Allowed: clients may use TLS. Preferred: the nodes use it too. Required: plaintext is rejected."
                     enum:
                     - Allowed
                     - Plain
@@ -2973,7 +2973,7 @@ spec:
                     - Required
                     type: string
                   notAfter:
-                    description: "When that certificate ends, or a CA above it if that is sooner."
+                    description: "When the certificate expires, or a CA in its chain if that is sooner."
                     format: date-time
                     type: string
                 required:
@@ -2981,10 +2981,10 @@ spec:
                 - notAfter
                 type: object
               unfinishedVoters:
-                description: "Voters that a promoted node was told and that are not yet known to be committed: until they are, an election needs promises from both groups."
+                description: "New voters that are not yet known to be committed. Until they are, an election needs a quorum of both the old and the new voters."
                 properties:
                   members:
-                    description: "The voters, by the identity of their disks."
+                    description: "The voters, identified by disk ID."
                     items:
                       properties:
                         name:
@@ -3018,14 +3018,14 @@ spec:
                 format: int32
                 type: integer
               updatingTo:
-                description: The revision that a rolling update under way leads to.
+                description: Target revision of the rolling update in progress.
                 maxLength: 63
                 type: string
               voters:
-                description: Who votes and counts towards a quorum.
+                description: The data nodes that vote in elections and count towards the write quorum.
                 properties:
                   members:
-                    description: "The voters, by the identity of their disks."
+                    description: "The voters, identified by disk ID."
                     items:
                       properties:
                         name:

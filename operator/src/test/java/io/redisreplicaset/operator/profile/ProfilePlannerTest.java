@@ -121,7 +121,7 @@ final class ProfilePlannerTest {
 
         desired = desired("auth: {defaultUser: {rules: +get}}", "old", "old");
 
-        assertThat(runUntilIdle().message()).startsWith("spec.auth.defaultUser waits");
+        assertThat(runUntilIdle().message()).startsWith("spec.auth.defaultUser is waiting");
         assertThat(held.get("c")).isEqualTo(stored);
         assertThat(ProfileText.of(stored)).doesNotContain("nopass");
     }
