@@ -27,7 +27,7 @@ final class CommandTableTest {
             assertThat(table.find(Request.of(spec.name()))).isSameAs(table.command(spec.name()));
             assertThat(table.find(Request.of(spec.name().toUpperCase(Locale.ROOT))))
                     .isSameAs(table.command(spec.name()));
-            assertThat(table.named(spec.name())).isSameAs(table.command(spec.name()));
+            assertThat(table.named(spec.name())).isSameAs(spec);
         }
     }
 

@@ -189,7 +189,7 @@ final class DispatcherTest {
 
         assertThat(node.takePropagated()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 1", "EXEC");
         assertThat(node.dependencies.recordedCalls).containsExactly("disown history");
-        assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == 'half' has failed"));
+        assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == 'half' failed"));
     }
 
     @Test
