@@ -78,7 +78,7 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The last change of master that was completed.") @Nullable
         LastFailoverStatus lastFailover,
 
-        @JsonPropertyDescription("Number of changes of master so far.")
+        @JsonPropertyDescription("Number of failovers and switchovers, even to the same master.")
         int failovers,
 
         @JsonPropertyDescription("The last time that the set continued after losing data, for example by "

@@ -160,6 +160,7 @@ final class OperatorProcess implements AutoCloseable {
     public void close() {
         LOG.info("shutting down");
         apiServer.cancel();
+        reconciler.drain();
         operator.stop();
         reconciler.close();
         recorder.close();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -73,6 +74,7 @@ public final class SetCoordinator implements AutoCloseable {
     private boolean hasObserved;
     private boolean ranUrgentSteps;
     private volatile boolean isReconciling;
+    private volatile boolean isDraining;
     private volatile boolean isClosed;
 
     /// @param id unique among all processes that ever coordinate this replica set
@@ -169,7 +171,7 @@ public final class SetCoordinator implements AutoCloseable {
     ///
     /// @throws RuntimeException if the record cannot be read or written
     public void runUrgentSteps() throws InterruptedException {
-        if (!stepping.tryLock()) {
+        if (isDraining || !stepping.tryLock()) {
             return;
         }
         try {
@@ -232,6 +234,9 @@ public final class SetCoordinator implements AutoCloseable {
     private Instant reconcile(Instant deadline) throws InterruptedException {
         while (!isClosed) {
             wakeup.clear();
+            if (isDraining && record.attempt().filter(memory::owns).isEmpty()) {
+                break;
+            }
             ClusterView view = buildView(runtime::emit);
             FailoverStep step = decide(view);
             memory = step.memory();
@@ -354,6 +359,20 @@ public final class SetCoordinator implements AutoCloseable {
         } else {
             // Another writer changed the status first: reload the failover state, and decide again in the next step.
             record = runtime.record();
+        }
+    }
+
+    /// Starts no further change of master or voters, but finishes one that is under way. Another operator process
+    /// cannot use this one's votes, so an abandoned change would leave the master fenced for seconds.
+    public void drain() {
+        isDraining = true;
+        wakeup.wake();
+    }
+
+    /// After [#drain], waits until the change under way has ended or the deadline has passed.
+    public void awaitDrained(Instant deadline) throws InterruptedException {
+        if (stepping.tryLock(Duration.between(clock.instant(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
+            stepping.unlock();
         }
     }
 

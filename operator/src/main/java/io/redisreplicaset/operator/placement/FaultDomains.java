@@ -83,7 +83,7 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                         crowdedKubernetesNode(),
                         member ->
                                 "on Kubernetes node " + member.kubernetesNode().orElseThrow(),
-                        "Add Kubernetes nodes that the pods can run on")
+                        "If this lasts, add Kubernetes nodes that the pods can run on")
                 .or(() -> concentration(
                         crowdedZone(),
                         member -> "in zone " + member.zone().orElseThrow(),

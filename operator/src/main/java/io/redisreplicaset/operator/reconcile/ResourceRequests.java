@@ -81,7 +81,7 @@ final class ResourceRequests {
         String message = missing.isEmpty()
                 ? "Every pod requests CPU and memory"
                 : "The pods request no " + missing + ", so on a busy Kubernetes node they can be starved or killed"
-                        + " first. Set spec.resources; that restarts them one by one";
+                        + " first. Set spec.resources.requests; that restarts them one by one";
         return status.toBuilder()
                 .condition(new SetCondition(
                         ConditionType.RESOURCES_REQUESTED,

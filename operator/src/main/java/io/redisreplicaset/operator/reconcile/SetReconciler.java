@@ -68,6 +68,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// backup only triggers a reconcile of the set that it was taken from.
     private static final Duration BACKUP_WAIT = Duration.ofSeconds(2);
 
+    /// How long a shutdown waits for failovers and switchovers; well within the pod's grace period of 15 s.
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
@@ -426,6 +429,15 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// Returns the managed replica sets for the dashboard. Thread-safe.
     public List<DashboardSet> shown() {
         return sets.shown();
+    }
+
+    /// Prepares a shutdown: waits for the changes of master or voters that are under way, and starts no others.
+    public void drain() {
+        try {
+            sets.drain(steadyClock.instant().plus(DRAIN_TIMEOUT));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// Stops monitoring all replica sets.

@@ -176,13 +176,18 @@ final class WatchedSet implements AutoCloseable {
         return present;
     }
 
+    /// The coordinator, unless the set is not being monitored. Thread-safe.
+    Optional<SetCoordinator> activeCoordinator() {
+        return Optional.ofNullable(coordinator);
+    }
+
     /// Returns the set's dashboard data. Thread-safe.
     DashboardSet shown() {
         return new DashboardSet(
                 reference.toString(),
                 "Service " + Names.masterService(reference.name()),
                 runtime.stored(),
-                () -> Optional.ofNullable(coordinator).flatMap(SetCoordinator::latestView),
+                () -> activeCoordinator().flatMap(SetCoordinator::latestView),
                 runtime.journal());
     }
 

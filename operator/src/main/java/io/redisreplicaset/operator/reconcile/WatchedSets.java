@@ -2,7 +2,9 @@ package io.redisreplicaset.operator.reconcile;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.page.DashboardSet;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,16 @@ final class WatchedSets implements AutoCloseable {
         WatchedSet gone = sets.remove(id);
         if (gone != null) {
             gone.close();
+        }
+    }
+
+    void drain(Instant deadline) throws InterruptedException {
+        List<SetCoordinator> coordinators = sets.values().stream()
+                .flatMap(set -> set.activeCoordinator().stream())
+                .toList();
+        coordinators.forEach(SetCoordinator::drain);
+        for (SetCoordinator coordinator : coordinators) {
+            coordinator.awaitDrained(deadline);
         }
     }
 

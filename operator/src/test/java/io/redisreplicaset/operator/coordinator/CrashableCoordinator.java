@@ -100,6 +100,14 @@ final class CrashableCoordinator extends FakeRuntime {
         thread.join();
     }
 
+    void drain() {
+        coordinator.drain();
+    }
+
+    void awaitDrained() throws InterruptedException {
+        coordinator.awaitDrained(clock.instant().plusSeconds(60));
+    }
+
     @Override
     public SetRecord record() {
         return set.store.record();

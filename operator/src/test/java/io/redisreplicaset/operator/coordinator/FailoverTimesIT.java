@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +83,25 @@ final class FailoverTimesIT {
         CrashableCoordinator successor = finishedBySuccessor();
 
         assertOneTotal(successor, Duration.between(killedAt, Objects.requireNonNull(targetSavedAt.get())));
+    }
+
+    @Test
+    void a_coordinator_that_is_shut_down_during_a_failover_leaves_nothing_to_its_successor()
+            throws InterruptedException {
+        String oldMaster = set.master();
+        CountDownLatch isDraining = new CountDownLatch(1);
+        first.afterSave = record -> record.attempt().ifPresent(_ -> {
+            first.drain();
+            isDraining.countDown();
+        });
+
+        set.node(oldMaster).kill();
+        assertThat(isDraining.await(60, TimeUnit.SECONDS)).isTrue();
+        first.awaitDrained();
+        first.die();
+
+        assertThat(set.store.record().attempt()).isEmpty();
+        assertThat(set.master()).isNotEqualTo(oldMaster);
     }
 
     private CrashableCoordinator finishedBySuccessor() throws InterruptedException {

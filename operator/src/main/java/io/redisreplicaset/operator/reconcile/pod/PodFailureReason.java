@@ -29,7 +29,7 @@ public final class PodFailureReason {
     private static final String CRASHES = "CrashLoopBackOff";
 
     private static final String SCHEDULING_REMEDY =
-            "Add capacity, or change the set's resources, placement or StorageClass";
+            "Uncordon or add Kubernetes nodes, or change the set's resources, placement or StorageClass";
 
     private PodFailureReason() {}
 

@@ -140,8 +140,9 @@ final class PodFailureReasonTest {
                 .build();
 
         assertThat(trouble(pod))
-                .contains("cache-1 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory."
-                        + " Add capacity, or change the set's resources, placement or StorageClass");
+                .contains(
+                        "cache-1 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory."
+                                + " Uncordon or add Kubernetes nodes, or change the set's resources, placement or StorageClass");
     }
 
     @Test
