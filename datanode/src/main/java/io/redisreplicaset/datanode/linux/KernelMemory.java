@@ -17,8 +17,17 @@ public final class KernelMemory {
 
     /// The process's resident memory without mapped files.
     public static long anonymousBytes() {
+        return statusBytes("RssAnon:");
+    }
+
+    /// The process's resident set size (RSS), including mapped files.
+    public static long residentBytes() {
+        return statusBytes("VmRSS:");
+    }
+
+    private static long statusBytes(String name) {
         try {
-            return field(ProcSelf.read("status"), "RssAnon:") * 1024;
+            return field(ProcSelf.read("status"), name) * 1024;
         } catch (IOException notLinux) {
             return 0;
         }

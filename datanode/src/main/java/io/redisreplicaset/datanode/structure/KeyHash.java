@@ -9,7 +9,9 @@ import io.redisreplicaset.datanode.memory.LittleEndian;
 public final class KeyHash {
     private final long secret0;
     private final long secret1;
-    private byte[] copied = new byte[256];
+
+    /// Reused for short keys. A longer key gets its own array, so that one huge key does not keep its size in heap.
+    private final byte[] scratch = new byte[4096];
 
     public KeyHash(long secret0, long secret1) {
         this.secret0 = secret0;
@@ -17,9 +19,7 @@ public final class KeyHash {
     }
 
     public int hash(DataReader data, long at, int length) {
-        if (copied.length < length) {
-            copied = new byte[length];
-        }
+        byte[] copied = length <= scratch.length ? scratch : new byte[length];
         data.copyOut(at, copied, 0, length);
         return hash(copied, 0, length);
     }

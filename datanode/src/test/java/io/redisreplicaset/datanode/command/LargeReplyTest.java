@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 /// Tests write commands whose reply would exceed the node's reply size limit.
 final class LargeReplyTest {
     private static final int MAX_BYTES = 16 * 1024;
-    private static final String TOO_LARGE = "-ERR the reply is too large to be sent";
+    private static final String TOO_LARGE =
+            "-ERR the reply is too large to be sent. Request less at once, or raise " + MemoryBudget.LIMIT_NAME;
 
     /// Twenty of these values exceed the reply size limit.
     private static final String LARGE = "x".repeat(1000);

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.engine.limits.MemoryBudget;
 import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles rejected and failed commands: the error reply, the statistics, the open transaction and replication.
 public final class CommandFailures {
-    static final String TOO_LARGE = "ERR the reply is too large to be sent";
+    static final String TOO_LARGE =
+            "ERR the reply is too large to be sent. Request less at once, or raise " + MemoryBudget.LIMIT_NAME;
 
     private final ServerContext node;
 

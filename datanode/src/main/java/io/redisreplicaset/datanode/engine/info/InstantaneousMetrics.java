@@ -13,14 +13,14 @@ final class InstantaneousMetrics {
     private final long[] output = new long[SAMPLES];
     private final long[] replicationInput = new long[SAMPLES];
     private final long[] replicationOutput = new long[SAMPLES];
-    private int taken;
+    private long taken;
 
     InstantaneousMetrics(NodeStats stats) {
         this.stats = stats;
     }
 
     void sample(long nowNanos) {
-        int slot = taken++ % SAMPLES;
+        int slot = Math.floorMod(taken++, SAMPLES);
         nanos[slot] = nowNanos;
         commands[slot] = stats.commandsProcessed;
         input[slot] = stats.netInputBytes;
@@ -53,10 +53,10 @@ final class InstantaneousMetrics {
         if (taken < 2) {
             return 0;
         }
-        int newest = (taken - 1) % SAMPLES;
-        int oldest = taken <= SAMPLES ? 0 : taken % SAMPLES;
+        int newest = Math.floorMod(taken - 1, SAMPLES);
+        int oldest = taken <= SAMPLES ? 0 : Math.floorMod(taken, SAMPLES);
         long elapsed = nanos[newest] - nanos[oldest];
-        return elapsed <= 0 ? 0 : Math.max(0, (samples[newest] - samples[oldest]) * 1_000_000_000L / elapsed);
+        return elapsed <= 0 ? 0 : Math.max(0, (long) ((samples[newest] - samples[oldest]) * 1e9 / elapsed));
     }
 
     private static String kilobytes(long bytes) {

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.engine.port.ProcessMemory;
 import io.redisreplicaset.datanode.engine.propagation.AofBuffer;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.linux.KernelMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import java.util.OptionalLong;
@@ -240,8 +241,13 @@ public final class MemoryUse {
                 memory.usedBytes(),
                 memory.takenBytes() - memory.detachedBytes(),
                 memory.residentBytes(),
-                ResidentMemory.bytes()
-                        .orElse(memory.residentBytes() + Runtime.getRuntime().totalMemory()));
+                processBytes());
+    }
+
+    /// The RSS, or an estimate on systems other than Linux.
+    private long processBytes() {
+        long rss = KernelMemory.residentBytes();
+        return rss > 0 ? rss : memory.residentBytes() + Runtime.getRuntime().totalMemory();
     }
 
     private void notePeak() {

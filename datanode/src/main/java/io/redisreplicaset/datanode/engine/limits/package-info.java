@@ -12,7 +12,6 @@
 /// | [ClientEviction] | `maxmemory-clients`: disconnects the largest clients |
 /// | [LoadMemoryBudget] | the memory budget for loading a data set |
 /// | [FreeHeap] | checks whether a large heap allocation fits |
-/// | `ResidentMemory` | the process's RSS, for INFO |
 @NullMarked
 package io.redisreplicaset.datanode.engine.limits;
 
