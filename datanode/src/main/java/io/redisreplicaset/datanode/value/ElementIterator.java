@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.value;
+import java.util.function.IntSupplier;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.structure.CountedBTree;
@@ -8,7 +9,9 @@ import io.redisreplicaset.datanode.structure.TreeIterator;
 import io.redisreplicaset.datanode.text.DecimalText;
 
 /// Iterates over a collection's elements in live or snapshot data, which must not change meanwhile. Starts before the
-/// first element. Lists are in list order, other types in storage order.
+/// first element. Lists are in list order, sorted sets in score order, and hash fields with a TTL in expiry order.
+///
+/// Snapshots use this order, so a load fills every B+ tree leaf and needs no more memory than the saved value had.
 public abstract class ElementIterator {
     private ElementIterator() {}
 
@@ -21,10 +24,10 @@ public abstract class ElementIterator {
             case SHORT_HASH, SHORT_SORTED_SET -> new ListpackElements(data, root, 2);
             case LIST -> new ListElements(data, root);
             case NUMBER_SET -> new IntsetElements(data, root);
-            case SET, HASH -> new Records(data, root);
+            case SET, HASH -> Records.ofTable(data, root);
             case SHORT_EXPIRING_HASH -> new ListpackElements(data, ExpiringFields.of(data, root), 3);
-            case EXPIRING_HASH -> new Records(data, ExpiringFields.of(data, root));
-            case SORTED_SET -> new Records(data, data.getInt(data.at(root)));
+            case EXPIRING_HASH -> Records.ofExpiringHash(data, root);
+            case SORTED_SET -> Records.ofTree(data, SortedSetValue.treeOf(data, root));
             case STREAM -> throw new IllegalArgumentException("a stream has entries: see StreamReader");
             case INT, EMBSTR, RAW -> throw new IllegalArgumentException("a string has no elements");
         };
@@ -173,22 +176,29 @@ public abstract class ElementIterator {
 
     private static final class Records extends ElementIterator {
         private final DataReader data;
-        private final TableIterator records;
+        private final long size; private final IntSupplier references; private long visited;
         private long record;
 
-        Records(DataReader data, int table) {
-            this.data = data;
-            this.records = new TableIterator(data, table);
-        }
+/// @param references supplies the reference of each element in turn; called at most `size` times
+private Records(DataReader data, long size, IntSupplier references) { this.data = data; this.size = size; this.references = references; }
+
+static Records ofTable(DataReader data, int table) { TableIterator records = new TableIterator(data, table); return new Records(data, records.size(), records::next); }
+
+static Records ofTree(DataReader data, int tree) { TreeIterator entries = CountedBTree.iterator(data, tree); return new Records(data, entries.size(), () -> entries.next() ? entries.record() : 0); }
+
+static Records ofExpiringHash(DataReader data, int root) { int tree = ExpiringFields.treeOf(data, root); if (tree == 0) { return ofTable(data, ExpiringFields.of(data, root)); }
+TreeIterator withTtl = CountedBTree.iterator(data, tree); TableIterator all = new TableIterator(data, ExpiringFields.of(data, root));
+return new Records(data, all.size(), () -> withTtl.next() ? withTtl.record() : nextWithoutTtl(data, all)); }
+
+private static int nextWithoutTtl(DataReader data, TableIterator fields) { int field = fields.next(); while (field != 0 && ElementRecord.time(data, data.at(field)) != HashValue.NO_TTL) { field = fields.next(); } return field; }
 
         @Override
         public long size() {
-            return records.size();
-        }
+            return size; }
 
         @Override
         public boolean next() {
-            int next = records.next();
+            int next = visited++ < size ? references.getAsInt() : 0;
             record = data.at(next);
             return next != 0;
         }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.value;
+import io.redisreplicaset.datanode.memory.DataReader;
 
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
@@ -55,8 +56,10 @@ public final class SortedSetValue extends CollectionValue {
         return memory.getInt(memory.at(root));
     }
 
+static int treeOf(DataReader data, int root) { return data.getInt(data.at(root) + TREE); }
+
     private CountedBTree tree() {
-        return new CountedBTree(memory, memory.getInt(memory.at(root()) + TREE));
+        return new CountedBTree(memory, treeOf(memory, root()));
     }
 
     @Override

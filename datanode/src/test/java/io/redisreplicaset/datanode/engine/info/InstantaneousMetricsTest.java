@@ -2,16 +2,68 @@ package io.redisreplicaset.datanode.engine.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.stats.NodeStats;
+import org.junit.jupiter.api.Test;
+
 final class InstantaneousMetricsTest {
+    private static final long MILLI = 1_000_000;
+
+    private final NodeStats stats = new NodeStats();
+    private final InstantaneousMetrics rates = new InstantaneousMetrics(stats);
+
     @Test
-    void ten_gigabytes_between_two_samples_do_not_overflow() {
-        NodeStats stats = new NodeStats();
-        InstantaneousMetrics metrics = new InstantaneousMetrics(stats);
-        metrics.sample(0);
+    void are_zero_before_there_are_two_samples() {
+        assertThat(rates.commandsPerSecond()).isZero();
+        stats.commandsProcessed = 100;
+        rates.sample(0);
+        assertThat(rates.commandsPerSecond()).isZero();
+    }
 
-        stats.netInputBytes = 10L << 30;
-        metrics.sample(10_000_000_000L);
+@Test void do_not_overflow_at_ten_gigabytes_between_two_samples() { rates.sample(0); stats.netInputBytes = 10L << 30; rates.sample(10_000 * MILLI);
 
-        assertThat(metrics.inputKilobytesPerSecond()).isEqualTo("1048576.00");
+assertThat(rates.inputKilobytesPerSecond()).isEqualTo("1048576.00"); }
+
+    @Test
+    void are_what_happened_between_the_samples() {
+        rates.sample(0);
+        stats.commandsProcessed = 50;
+        stats.netInputBytes = 2048;
+        stats.netOutputBytes = 512;
+        rates.sample(500 * MILLI);
+
+        assertThat(rates.commandsPerSecond()).isEqualTo(100);
+        assertThat(rates.inputKilobytesPerSecond()).isEqualTo("4.00");
+        assertThat(rates.outputKilobytesPerSecond()).isEqualTo("1.00");
+    }
+
+    @Test
+    void forget_what_is_older_than_their_samples() {
+        stats.commandsProcessed = 0;
+        for (int i = 0; i < 100; i++) {
+            rates.sample(i * 100L * MILLI);
+            // 1,000 commands per 100 ms at first, then 10.
+            stats.commandsProcessed += i < 50 ? 1000 : 10;
+        }
+
+        assertThat(rates.commandsPerSecond()).isEqualTo(100);
+    }
+
+    @Test
+    void are_not_below_zero_when_counters_were_reset() {
+        stats.commandsProcessed = 1000;
+        rates.sample(0);
+        stats.reset();
+        rates.sample(100 * MILLI);
+
+        assertThat(rates.commandsPerSecond()).isZero();
+    }
+
+    @Test
+    void are_zero_where_no_time_has_passed() {
+        rates.sample(5);
+        stats.commandsProcessed = 10;
+        rates.sample(5);
+
+        assertThat(rates.commandsPerSecond()).isZero();
     }
 }
