@@ -69,7 +69,7 @@ final class MemberStatus {
                 status.upstream().map(up -> up.host() + ":" + up.port()).orElse(""));
         LinkReport link = replication.link();
         fields.text("linkStatus", link.status());
-        fields.whole("linkDownMs", link.downMillis());
+        fields.whole("linkDownMs", link.unreachableMillis());
         fields.flag("synced", link.isSynced() && !disk.lacksBase());
         fields.text("upstreamError", link.failure());
         fields.flag("writesOpen", status.writesOpen());

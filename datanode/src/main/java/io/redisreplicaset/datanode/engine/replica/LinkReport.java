@@ -6,15 +6,16 @@ import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 ///
 /// @param status `up`, `sync`, `down`, or `none` if this node has no upstream
 /// @param downMillis time since the link was last up; -1 if it is up or there is none
+/// @param unreachableMillis like `downMillis`, but since the last interrupted full sync if that was later
 /// @param failure describes replicated data that this node could not apply; see [UpstreamLink#failure]
 /// @param stalledMillis see [StreamStall]; 0 for no stall
-public record LinkReport(String status, long downMillis, String failure, long stalledMillis, String stallReason) {
+public record LinkReport(String status, long downMillis, long unreachableMillis, String failure, long stalledMillis, String stallReason) {
     private static final String UP = "up";
-    private static final long NANOS_A_MILLI = 1_000_000L;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /// A link that is not stalled.
     public LinkReport(String status, long downMillis, String failure) {
-        this(status, downMillis, failure, 0, "");
+        this(status, downMillis, downMillis, failure, 0, "");
     }
 
     public static LinkReport of(UpstreamFollower follower, long nowNanos) {
@@ -26,11 +27,11 @@ public record LinkReport(String status, long downMillis, String failure, long st
         long stalledMillis = follower.stall().millis(nowNanos);
         String stallReason = follower.stall().reason(nowNanos);
         if (link.isConnected()) {
-            return new LinkReport(UP, -1, failure, stalledMillis, stallReason);
+            return new LinkReport(UP, -1, -1, failure, stalledMillis, stallReason);
         }
         return new LinkReport(
                 link.state().isSync() ? "sync" : "down",
-                link.waitingNanos(nowNanos) / NANOS_A_MILLI,
+                link.waitingNanos(nowNanos) / NANOS_PER_MILLI, link.unreachableNanos(nowNanos) / NANOS_PER_MILLI,
                 failure,
                 stalledMillis,
                 stallReason);

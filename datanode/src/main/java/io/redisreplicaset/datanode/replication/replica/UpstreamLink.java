@@ -42,7 +42,7 @@ public final class UpstreamLink {
     private long retryAtNanos;
     private long retryDelayNanos = FIRST_RETRY_NANOS;
     private long upUntilNanos = NEVER;
-    private long followedSinceNanos;
+    private long followedSinceNanos; private long transferUntilNanos = NEVER;
     private long upstreamBackAtNanos = NEVER;
 
     private final ApplyFailures failures = new ApplyFailures();
@@ -94,6 +94,10 @@ public final class UpstreamLink {
     public long waitingNanos(long nowNanos) {
         return isConnected() ? -1 : nowNanos - (upUntilNanos == NEVER ? followedSinceNanos : upUntilNanos);
     }
+
+/// Like [#waitingNanos], but counts from the end of a full sync that the upstream interrupted. The upstream was
+/// reachable until then, so that time must not count toward a failover.
+public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNanos); return transferUntilNanos == NEVER ? waiting : Math.min(waiting, nowNanos - transferUntilNanos); }
 
     /// Describes the last failure to apply the upstream's data, as a sentence without its subject "This node";
     /// empty for none. Cleared after ten minutes of replication without a failure, or when this node becomes
@@ -272,7 +276,7 @@ public final class UpstreamLink {
         LinkEvent lost = lostWhileLoading;
         if (lost != null) {
             // The connection closed during loading. The loaded data is still a valid base for a partial sync.
-            lostWhileLoading = null;
+            transferUntilNanos = nowNanos; lostWhileLoading = null;
             connectionLost(nowNanos);
             return;
         }
@@ -295,7 +299,7 @@ public final class UpstreamLink {
                 connectionLost(nowNanos);
             }
             case RECEIVING_SNAPSHOT -> {
-                actions.warn("Connection with MASTER lost in the middle of a transfer");
+                transferUntilNanos = nowNanos; actions.warn("Connection with MASTER lost in the middle of a transfer");
                 actions.add(new LinkAction.DropSnapshot());
                 retryLater(nowNanos);
             }
