@@ -52,7 +52,7 @@ final class ScriptUnderTest implements ScriptHost {
     /// @return its RESP reply, one byte per character, or `-` followed by its error
     String run(String source, String... arguments) {
         AtomicReference<String> answer = new AtomicReference<>("");
-        Thread mainThread = new Thread(null, () -> answer.set(answer(source, arguments)), "owner", 16L << 20);
+        Thread mainThread = new Thread(null, () -> answer.set(answer(source, arguments)), "main-loop", 16L << 20);
         mainThread.start();
         try {
             mainThread.join();

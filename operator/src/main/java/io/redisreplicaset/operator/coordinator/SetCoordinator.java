@@ -50,7 +50,9 @@ public final class SetCoordinator implements AutoCloseable {
 
     private static final Duration FIRST_ANSWERS_POLL = Duration.ofMillis(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(10);
+
+private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
 
     private final SetRuntime runtime;
     private final InstantSource clock;
@@ -171,7 +173,7 @@ public final class SetCoordinator implements AutoCloseable {
     ///
     /// @throws RuntimeException if the record cannot be read or written
     public void runUrgentSteps() throws InterruptedException {
-        if (isDraining || !stepping.tryLock()) {
+        if (!stepping.tryLock()) {
             return;
         }
         try {
@@ -179,7 +181,7 @@ public final class SetCoordinator implements AutoCloseable {
                 readRecord();
             }
             ClusterView view = buildView(runtime::emit);
-            if (Urgency.hasWork(Urgency.urgentPart(view, dryRun(view)))) {
+            if (!isDrained() && Urgency.hasWork(Urgency.urgentPart(view, dryRun(view)))) {
                 readRecord();
                 ranUrgentSteps = true;
                 stepUrgently(clock.instant().plus(MAX_RECONCILE_TIME));
@@ -234,7 +236,7 @@ public final class SetCoordinator implements AutoCloseable {
     private Instant reconcile(Instant deadline) throws InterruptedException {
         while (!isClosed) {
             wakeup.clear();
-            if (isDraining && record.attempt().filter(memory::owns).isEmpty()) {
+            if (isDrained()) {
                 break;
             }
             ClusterView view = buildView(runtime::emit);
@@ -369,12 +371,12 @@ public final class SetCoordinator implements AutoCloseable {
         wakeup.wake();
     }
 
-    /// After [#drain], waits until the change under way has ended or the deadline has passed.
-    public void awaitDrained(Instant deadline) throws InterruptedException {
-        if (stepping.tryLock(Duration.between(clock.instant(), deadline).toMillis(), TimeUnit.MILLISECONDS)) {
-            stepping.unlock();
-        }
-    }
+/// After [#drain], waits until the change under way and its requests have ended, or the deadline has passed.
+public void awaitDrained(Instant deadline) throws InterruptedException { while (!isClosed && clock.instant().isBefore(deadline)) {
+if (stepping.tryLock()) { try { if (isDrained() && actions.isIdle()) { return; } } finally { stepping.unlock(); } }
+Thread.sleep(DRAIN_POLL); } }
+
+private boolean isDrained() { return isDraining && record.attempt().filter(memory::owns).isEmpty(); }
 
     /// Callable from any thread. Stops the loop immediately, even during a failover: it is safe to stop after any step.
     @Override

@@ -363,7 +363,7 @@ public final class Dispatcher {
                 throw ErrorReply.memoryRefused();
             }
             if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) {
-                timeLimit.beforeQueuedRead(in);
+                timeLimit.beforeQueuedRead(burst.invocation, in);
             }
             run(handler, in, reply);
         } catch (ErrorReply failed) {

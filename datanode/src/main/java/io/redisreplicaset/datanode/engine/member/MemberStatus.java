@@ -138,7 +138,7 @@ final class MemberStatus {
         }
     }
 
-    /// InfoLines for INFO, section `replicaset`.
+    /// Lines for INFO, section `replicaset`.
     static void describe(InfoLines lines, MembershipStatus status) {
         lines.add("set_id", status.setId())
                 .add("node_id", status.nodeId())
