@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.api;
 
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,9 +28,7 @@ final class JacksonProblem {
     /// @param root the field path of `written` in the resource, for example `spec`
     static Problem of(String root, JsonProcessingException failure, JsonNode written) {
         if (!(failure instanceof JsonMappingException mapping)) {
-            JsonLocation at = failure.getLocation();
-            String place = at == null ? root : "line " + at.getLineNr() + ", column " + at.getColumnNr();
-            return new Problem(place, "YAML", sentences(String.valueOf(failure.getOriginalMessage())));
+            return new Problem(root, wanted(null, failure), shown(written));
         }
         String field = root;
         JsonNode value = written;
@@ -46,13 +43,6 @@ final class JacksonProblem {
         return new Problem(field, wanted(target, mapping), shown(value));
     }
 
-    /// Returns the parser's message without its indented source excerpts.
-    private static String sentences(String message) {
-        return message.lines()
-                .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
-                .collect(Collectors.joining(": "));
-    }
-
     private static String known(@Nullable Collection<Object> ids) {
         return ids == null
                 ? "nothing"
@@ -63,7 +53,7 @@ final class JacksonProblem {
                         .collect(Collectors.joining(", "));
     }
 
-    private static String wanted(@Nullable Class<?> target, JsonMappingException failure) {
+    private static String wanted(@Nullable Class<?> target, JsonProcessingException failure) {
         if (target == null) {
             return "a readable value (" + failure.getOriginalMessage() + ")";
         }
@@ -91,7 +81,8 @@ final class JacksonProblem {
         return "a map";
     }
 
-    private static String shown(JsonNode value) {
+    /// Abbreviates a value for an error message.
+    static String shown(JsonNode value) {
         String text = value.isMissingNode() ? "nothing" : value.toString();
         return text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "…";
     }

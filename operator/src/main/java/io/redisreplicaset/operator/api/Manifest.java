@@ -7,7 +7,17 @@ import java.util.List;
 /// Rejects everything that `kubectl apply` would reject, and also unknown fields, which are probably typos.
 public sealed interface Manifest {
     /// A valid manifest, with defaults applied.
-    record Accepted(RedisReplicaSet set) implements Manifest {}
+    ///
+    /// @param leftOut the file's other objects, as `Kind/name`; they are not validated
+    record Accepted(RedisReplicaSet set, List<String> leftOut) implements Manifest {
+        public Accepted {
+            leftOut = List.copyOf(leftOut);
+        }
+
+        public Accepted(RedisReplicaSet set) {
+            this(set, List.of());
+        }
+    }
 
     /// An invalid manifest, with at least one validation error.
     record Refused(List<Problem> problems) implements Manifest {
@@ -16,7 +26,7 @@ public sealed interface Manifest {
         }
     }
 
-    /// Parses YAML text that contains exactly one document.
+    /// Parses YAML or JSON text that has exactly one `RedisReplicaSet` among its documents and list items.
     static Manifest read(String yaml) {
         return new ManifestReader().read(yaml);
     }

@@ -1,24 +1,17 @@
 package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.SpecReader.UnknownField;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /// Parses one manifest file and collects its validation errors.
 final class ManifestReader {
-    private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final JsonMapper JSON = new JsonMapper();
 
     private static final String API_VERSION = RedisReplicaSet.GROUP + "/" + RedisReplicaSet.VERSION;
     private static final String KIND = "RedisReplicaSet";
@@ -27,17 +20,51 @@ final class ManifestReader {
     private final List<Problem> problems = new ArrayList<>();
 
     Manifest read(String yaml) {
-        List<JsonNode> documents;
         try {
-            documents = documents(yaml);
-        } catch (JsonProcessingException e) {
-            return new Manifest.Refused(List.of(JacksonProblem.of("the file", e, MissingNode.getInstance())));
+            List<JsonNode> objects = ManifestObjects.read(yaml);
+            JsonNode set = onlySet(objects);
+            return validate(
+                    set, objects.stream().filter(object -> !object.equals(set)).toList());
+        } catch (ManifestException unreadable) {
+            return new Manifest.Refused(List.of(unreadable.problem()));
         }
-        if (documents.size() != 1 || !documents.getFirst().isObject()) {
-            return new Manifest.Refused(List.of(new Problem(
-                    "the file", "one " + KIND, documents.size() == 1 ? "no map" : documents.size() + " documents")));
+    }
+
+    /// A file's only object is returned whatever its kind, so that validation names the wrong fields.
+    private static JsonNode onlySet(List<JsonNode> objects) throws ManifestException {
+        List<JsonNode> sets =
+                objects.stream().filter(object -> kind(object).equals(KIND)).toList();
+        List<JsonNode> candidates = sets.isEmpty() ? objects : sets;
+        if (candidates.size() == 1 && candidates.getFirst().isObject()) {
+            return candidates.getFirst();
         }
-        JsonNode document = documents.getFirst();
+        String got = switch (candidates.size()) {
+            case 0 -> "0 documents";
+            case 1 -> "no map";
+            default -> String.join(", ", names(candidates));
+        };
+        throw new ManifestException("the file", "one " + KIND, got);
+    }
+
+    private static List<String> names(List<JsonNode> objects) {
+        return objects.stream().map(ManifestReader::name).toList();
+    }
+
+    private static String name(JsonNode object) {
+        String kind = kind(object).isEmpty() ? "a document without a kind" : kind(object);
+        String name = object.path("metadata").path("name").asText("");
+        return name.isEmpty() ? kind : kind + "/" + name;
+    }
+
+    private static String kind(JsonNode object) {
+        return object.path("kind").asText("");
+    }
+
+    private Manifest validate(JsonNode document, List<JsonNode> others) {
+        // A stray `---` must not silently cut off the rest of the spec.
+        if (others.stream().anyMatch(other -> kind(other).isEmpty())) {
+            problems.add(new Problem("the file", "a kind in every document", "a document without one"));
+        }
         expect(document, "apiVersion", API_VERSION);
         expect(document, "kind", KIND);
         document.fieldNames().forEachRemaining(field -> {
@@ -54,29 +81,12 @@ final class ManifestReader {
             set.setSpec(SpecReader.read(document.path("spec"), UnknownField.REFUSE));
             problems.addAll(SpecRules.problems(set.getSpec(), null));
         }
-        return problems.isEmpty() ? new Manifest.Accepted(set) : new Manifest.Refused(problems);
-    }
-
-    private static List<JsonNode> documents(String yaml) throws JsonProcessingException {
-        List<JsonNode> documents = new ArrayList<>();
-        try (MappingIterator<JsonNode> iterator = YAML.readerFor(JsonNode.class).readValues(yaml)) {
-            while (iterator.hasNextValue()) {
-                JsonNode document = iterator.nextValue();
-                if (!document.isNull() && !document.isMissingNode()) {
-                    documents.add(document);
-                }
-            }
-        } catch (JsonProcessingException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading from a string", e);
-        }
-        return documents;
+        return problems.isEmpty() ? new Manifest.Accepted(set, names(others)) : new Manifest.Refused(problems);
     }
 
     private ObjectMeta metadata(JsonNode written) {
         try {
-            return written.isObject() ? YAML.treeToValue(written, ObjectMeta.class) : new ObjectMeta();
+            return written.isObject() ? JSON.treeToValue(written, ObjectMeta.class) : new ObjectMeta();
         } catch (JsonProcessingException e) {
             problems.add(JacksonProblem.of("metadata", e, written));
             return new ObjectMeta();

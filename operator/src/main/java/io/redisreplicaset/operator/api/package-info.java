@@ -55,6 +55,8 @@
 /// | [Problem] | one validation error |
 /// | `JacksonProblem` | turns a Jackson error into a validation error |
 /// | `ManifestReader` | collects the validation errors of one file |
+/// | `ManifestObjects`, `ManifestException` | splits a file into Kubernetes objects; an error that ends the reading |
+/// | `YamlReader`, `YamlTabs` | YAML to JSON, with aliases and merge keys; tabs between tokens |
 /// | `SetName`, `LabelSyntax`, `QuantitySyntax` | syntax of names, labels and quantities |
 /// | `Absent`, `CelList` | defaults omitted collections to empty; lists from the CRD's CEL rules |
 /// | `AuthRules` | validation of `spec.auth` |

@@ -40,7 +40,7 @@ final class LocalRun {
         try {
             LocalPorts ports = new LocalPorts(options);
             ports.check();
-            SpecFile file = new SpecFile(options.file());
+            SpecFile file = new SpecFile(options.file(), display::printLine);
             RedisReplicaSet set = file.first();
             try (LocalFolder directory =
                     LocalFolder.open(options.folder(), set.getMetadata().getName())) {

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The user's manifest, reloaded on change: saving the file applies it.
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// New content counts only after two identical reads, because an editor may be in the middle of writing.
 final class SpecFile {
     private final Path file;
+    private final Consumer<String> notices;
+    private List<String> lastLeftOut = List.of();
     private Content validated = new Content("", true);
     private Content lastSeen = validated;
     private @Nullable RedisReplicaSet accepted;
@@ -29,8 +32,10 @@ final class SpecFile {
     /// @param text the file's content, or the error message if it cannot be read
     private record Content(String text, boolean isThere) {}
 
-    SpecFile(Path file) {
+    /// @param notices receives a line that names the objects that are left out, whenever they change
+    SpecFile(Path file, Consumer<String> notices) {
         this.file = file;
+        this.notices = notices;
     }
 
     /// The result of reading the manifest.
@@ -87,11 +92,11 @@ final class SpecFile {
         return switch (Manifest.read(content.text())) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case Manifest.Accepted(RedisReplicaSet set) -> validate(set);
+            case Manifest.Accepted(RedisReplicaSet set, List<String> leftOut) -> validate(set, leftOut);
         };
     }
 
-    private Reading validate(RedisReplicaSet set) {
+    private Reading validate(RedisReplicaSet set, List<String> leftOut) {
         RedisReplicaSet before = accepted;
         List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
         if (set.getSpec().tls() != null) {
@@ -126,6 +131,15 @@ final class SpecFile {
         }
         set.getMetadata().setGeneration(++generation);
         accepted = set;
+        reportLeftOut(leftOut);
         return new Reading.Applied(set);
+    }
+
+    private void reportLeftOut(List<String> leftOut) {
+        if (!leftOut.isEmpty() && !leftOut.equals(lastLeftOut)) {
+            notices.accept(
+                    file + ": left out " + String.join(", ", leftOut) + " (rrs local runs only the RedisReplicaSet)");
+        }
+        lastLeftOut = leftOut;
     }
 }

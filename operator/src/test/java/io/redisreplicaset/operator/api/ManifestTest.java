@@ -74,8 +74,41 @@ final class ManifestTest {
 
     @Test
     void a_file_of_two_sets_is_reported() {
-        assertThat(refusals("{kind: A}\n---\n{kind: B}\n"))
-                .isEqualTo("the file: wanted one RedisReplicaSet, got 2 documents");
+        assertThat(refusal("---\nkind: Secret\n---\n{kind: RedisReplicaSet, metadata: {name: orders}}"))
+                .isEqualTo("the file: wanted one RedisReplicaSet, got RedisReplicaSet/cache, RedisReplicaSet/orders");
+    }
+
+    @Test
+    void a_file_without_a_set_is_reported() {
+        assertThat(refusals("{kind: A}\n---\n{kind: B}\n")).isEqualTo("the file: wanted one RedisReplicaSet, got A, B");
+    }
+
+    @Test
+    void a_spec_that_is_cut_by_a_separator_is_reported() {
+        assertThat(refusal("spec:\n  replicas: 3\n---\n  durability: Quorum"))
+                .isEqualTo("the file: wanted a kind in every document, got a document without one");
+    }
+
+    @Test
+    void a_set_with_aliases_is_found_in_a_list() {
+        Manifest manifest = Manifest.read("""
+                apiVersion: v1
+                kind: List
+                items:
+                - {apiVersion: v1, kind: Secret, metadata: {name: &app orders}}
+                - apiVersion: redisreplicaset.io/v1alpha1
+                  kind: RedisReplicaSet
+                  metadata: {name: *app}
+                  spec:
+                    config: {maxmemory: &m 100mb, repl-backlog-size: *m}
+                    resources: {requests: &size {memory: 512Mi}, limits: *size}
+                """);
+
+        assertThat(manifest).isInstanceOfSatisfying(Manifest.Accepted.class, accepted -> {
+            assertThat(accepted.set().getMetadata().getName()).isEqualTo("orders");
+            assertThat(accepted.set().getSpec().config()).containsEntry("repl-backlog-size", "100mb");
+            assertThat(accepted.leftOut()).containsExactly("Secret/orders");
+        });
     }
 
     @Test

@@ -8,12 +8,16 @@ import io.redisreplicaset.operator.local.SpecFile.Reading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SpecFileTest {
     @TempDir
     private Path directory = Path.of("");
+
+    private final List<String> notices = new ArrayList<>();
 
     @Test
     void the_first_reading_is_the_set_with_its_defaults() throws LocalRunException, IOException {
@@ -72,8 +76,8 @@ final class SpecFileTest {
         save("spec:\n  config: {hz: 10\n");
 
         assertThat(problem())
-                .hasMessage(path() + ": line 2, column 18: wanted YAML, got while parsing a flow mapping: expected ','"
-                        + " or '}', but got <stream end>");
+                .hasMessage(path() + ": line 3, column 1: wanted YAML, got while parsing a flow mapping from line 2:"
+                        + " expected ',' or '}', but got <stream end>");
     }
 
     @Test
@@ -208,12 +212,27 @@ final class SpecFileTest {
         assertThat(applied(file).getSpec().replicas()).isEqualTo(4);
     }
 
+    @Test
+    void other_objects_are_named_once() throws LocalRunException, IOException {
+        String secret = "{apiVersion: v1, kind: Secret, metadata: {name: login}}\n---\n";
+        save(secret + spec(3, ""));
+        SpecFile file = file();
+        file.first();
+
+        save(secret + spec(4, ""));
+        file.read();
+
+        assertThat(applied(file).getSpec().replicas()).isEqualTo(4);
+        assertThat(notices)
+                .containsExactly(path() + ": left out Secret/login (rrs local runs only the RedisReplicaSet)");
+    }
+
     private Path path() {
         return directory.resolve("cache.yaml");
     }
 
     private SpecFile file() {
-        return new SpecFile(path());
+        return new SpecFile(path(), notices::add);
     }
 
     private void save(String text) throws IOException {
