@@ -12,7 +12,7 @@
   </root>
   <logger name="set" level="info"/>
   <logger name="io.redisreplicaset" level="${RRS_LOG_LEVEL:-info}"/>
-  <!-- A failed pass is told as an event of its set; here it would stand with its whole stack, at every try. -->
+  <!-- A failed reconcile is reported as an Event; this logger would add a stack trace at every retry. -->
   <logger name="io.javaoperatorsdk.operator.processing.event" level="error"/>
   <!-- It warns of every v1alpha1. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>

@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.api;
+import java.util.function.Consumer;
 
 import java.util.List;
 
@@ -6,18 +7,8 @@ import java.util.List;
 ///
 /// Rejects everything that `kubectl apply` would reject, and also unknown fields, which are probably typos.
 public sealed interface Manifest {
-    /// A valid manifest, with defaults applied.
-    ///
-    /// @param leftOut the file's other objects, as `Kind/name`; they are not validated
-    record Accepted(RedisReplicaSet set, List<String> leftOut) implements Manifest {
-        public Accepted {
-            leftOut = List.copyOf(leftOut);
-        }
-
-        public Accepted(RedisReplicaSet set) {
-            this(set, List.of());
-        }
-    }
+/// A valid manifest, with defaults applied.
+record Accepted(RedisReplicaSet set) implements Manifest {}
 
     /// An invalid manifest, with at least one validation error.
     record Refused(List<Problem> problems) implements Manifest {
@@ -28,6 +19,8 @@ public sealed interface Manifest {
 
     /// Parses YAML or JSON text that has exactly one `RedisReplicaSet` among its documents and list items.
     static Manifest read(String yaml) {
-        return new ManifestReader().read(yaml);
-    }
+        return read(yaml, _ -> {}); }
+
+/// Like [#read(String)], and passes each other object of the file to `leftOut`, as `Kind/name`.
+static Manifest read(String yaml, Consumer<String> leftOut) { return new ManifestReader().read(yaml, leftOut); }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.api;
+import java.util.function.Consumer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,12 +20,11 @@ final class ManifestReader {
 
     private final List<Problem> problems = new ArrayList<>();
 
-    Manifest read(String yaml) {
+    Manifest read(String yaml, Consumer<String> leftOut) {
         try {
             List<JsonNode> objects = ManifestObjects.read(yaml);
             JsonNode set = onlySet(objects);
-            return validate(
-                    set, objects.stream().filter(object -> !object.equals(set)).toList());
+            List<JsonNode> others = objects.stream().filter(object -> !object.equals(set)).toList(); names(others).forEach(leftOut); return validate(set, others);
         } catch (ManifestException unreadable) {
             return new Manifest.Refused(List.of(unreadable.problem()));
         }
@@ -81,7 +81,7 @@ final class ManifestReader {
             set.setSpec(SpecReader.read(document.path("spec"), UnknownField.REFUSE));
             problems.addAll(SpecRules.problems(set.getSpec(), null));
         }
-        return problems.isEmpty() ? new Manifest.Accepted(set, names(others)) : new Manifest.Refused(problems);
+        return problems.isEmpty() ? new Manifest.Accepted(set) : new Manifest.Refused(problems);
     }
 
     private ObjectMeta metadata(JsonNode written) {

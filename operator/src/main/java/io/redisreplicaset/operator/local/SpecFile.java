@@ -89,10 +89,10 @@ final class SpecFile {
         if (!content.isThere()) {
             return new Reading.Refused(content.text());
         }
-        return switch (Manifest.read(content.text())) {
+        List<String> leftOut = new ArrayList<>(); return switch (Manifest.read(content.text(), leftOut::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case Manifest.Accepted(RedisReplicaSet set, List<String> leftOut) -> validate(set, leftOut);
+            case Manifest.Accepted(RedisReplicaSet set) -> validate(set, leftOut);
         };
     }
 

@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.api;
+import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,7 +92,8 @@ final class ManifestTest {
 
     @Test
     void a_set_with_aliases_is_found_in_a_list() {
-        Manifest manifest = Manifest.read("""
+        List<String> leftOut = new ArrayList<>();
+Manifest manifest = Manifest.read("""
                 apiVersion: v1
                 kind: List
                 items:
@@ -102,12 +104,12 @@ final class ManifestTest {
                   spec:
                     config: {maxmemory: &m 100mb, repl-backlog-size: *m}
                     resources: {requests: &size {memory: 512Mi}, limits: *size}
-                """);
+                """, leftOut::add);
 
         assertThat(manifest).isInstanceOfSatisfying(Manifest.Accepted.class, accepted -> {
             assertThat(accepted.set().getMetadata().getName()).isEqualTo("orders");
             assertThat(accepted.set().getSpec().config()).containsEntry("repl-backlog-size", "100mb");
-            assertThat(accepted.leftOut()).containsExactly("Secret/orders");
+            assertThat(leftOut).containsExactly("Secret/orders");
         });
     }
 
