@@ -50,6 +50,7 @@
 - {case: the password, field: "spec.config[requirepass]", spec: {config: {requirepass: secret}}}
 - {case: the password of the links, field: "spec.config[masterauth]", spec: {config: {masterauth: secret}}}
 - {case: the user of the links, field: "spec.config[masteruser]", spec: {config: {masteruser: someone}}}
+- {case: the password of the links by Valkey's name, field: "spec.config[primaryauth]", spec: {config: {primaryauth: secret}}}
 - {case: the snapshot's name, field: "spec.config[dbfilename]", spec: {config: {dbfilename: a.rdb}}}
 - {case: going into the background, field: "spec.config[daemonize]", spec: {config: {daemonize: "yes"}}}
 - {case: the log's name, field: "spec.config[logfile]", spec: {config: {logfile: a.log}}}

@@ -23,7 +23,7 @@ final class AclFileParser {
         int number = 0;
         for (String line : text.split("\n", -1)) {
             number++;
-            if (!line.isBlank()) {
+            if (!line.isBlank() && !line.strip().startsWith("#")) {
                 read(number, List.of(line.strip().split(" ")));
             }
         }

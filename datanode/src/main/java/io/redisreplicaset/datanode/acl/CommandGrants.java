@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The commands that an ACL selector allows.
@@ -19,6 +20,9 @@ final class CommandGrants {
     /// The allowed first arguments of otherwise denied commands, as in `+select|0`.
     private final Map<Integer, Set<String>> firstArguments = new TreeMap<>();
 
+    /// The denied [OtherVersionNames] that this server lacks. They stay in saved rules, for a release that has them.
+    private final Set<String> deniedAbsent = new TreeSet<>();
+
     CommandGrants(KnownCommands known) {
         this.known = known;
         granted = new BitSet();
@@ -27,12 +31,23 @@ final class CommandGrants {
     CommandGrants(CommandGrants other) {
         known = other.known;
         granted = (BitSet) other.granted.clone();
+        deniedAbsent.addAll(other.deniedAbsent);
         other.firstArguments.forEach((number, words) -> firstArguments.put(number, new LinkedHashSet<>(words)));
     }
 
     void allCommands(boolean value) {
         granted.set(0, known.futureCommands().number() + 1, value);
         firstArguments.clear();
+        deniedAbsent.clear();
+    }
+
+    /// Records a rule for a command or category that this server lacks.
+    void absent(String name, boolean value) {
+        if (value) {
+            deniedAbsent.remove(name);
+        } else {
+            deniedAbsent.add(name);
+        }
     }
 
     /// Allows or denies a command together with its subcommands.
@@ -69,7 +84,7 @@ final class CommandGrants {
     }
 
     long heapBytes() {
-        return firstArguments.values().stream().mapToLong(RuleCost::of).sum();
+        return firstArguments.values().stream().mapToLong(RuleCost::of).sum() + RuleCost.of(deniedAbsent);
     }
 
     boolean hasAll() {
@@ -117,6 +132,7 @@ final class CommandGrants {
                                 .append(word));
             }
         }
+        deniedAbsent.forEach(name -> rules.append(" -").append(name));
         return rules.toString();
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.acl;
 
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 
 /// Converts ACL rules and user names, which are binary like keys, to and from strings with one character per byte.
@@ -12,7 +13,7 @@ public final class RuleText {
 
     /// Converts Unicode text to one character per UTF-8 byte.
     public static String of(String text) {
-        return of(text.getBytes(StandardCharsets.UTF_8));
+        return of(LosslessUtf8.encode(text));
     }
 
     public static byte[] bytes(String ruleText) {

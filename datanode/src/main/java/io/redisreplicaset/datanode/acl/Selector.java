@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.acl;
 
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -64,6 +65,9 @@ public final class Selector {
             case "resetchannels" -> channels(false);
             case "allcommands", "+@all" -> commands.allCommands(true);
             case "nocommands", "-@all" -> commands.allCommands(false);
+            case "alldbs" -> {} // Valkey's rule for what every user may do here
+            case "resetdbs" -> throw RuleException.databaseLimit();
+            case String lower when lower.startsWith("db=") -> throw RuleException.databaseLimit();
             default -> applyPrefixed(rule);
         }
     }
@@ -130,18 +134,15 @@ public final class Selector {
     }
 
     private void applyToCommands(String name, boolean value) throws RuleException {
-        if (name.startsWith("@")) {
-            Category category = Category.named(name.substring(1));
-            if (category == null) {
-                throw RuleException.unknownName();
-            }
-            commands.category(category, value);
-            return;
-        }
+        Category category = name.startsWith("@") ? Category.named(name.substring(1)) : null;
         KnownCommand command = known.named(name);
         int bar = name.lastIndexOf('|');
-        if (command != null) {
+        if (category != null) {
+            commands.category(category, value);
+        } else if (command != null) {
             commands.command(command, value);
+        } else if (OtherVersionNames.contains(name)) {
+            commands.absent(Ascii.lowerCase(name), value);
         } else if (value && bar >= 0) {
             addFirstArgument(name.substring(0, bar), name.substring(bar + 1));
         } else {

@@ -9,6 +9,7 @@
 /// | `CommandGrants` | the commands that a selector allows |
 /// | [Denial] | the reason why a request was denied |
 /// | [KnownCommands], [KnownCommand], [Category], [Channels] | the command metadata that ACL rules need |
+/// | `OtherVersionNames` | the commands and categories of other versions that a rule may name |
 /// | [NamedKey], [KeyAccess] | a key argument of a request; the access that it needs |
 /// | `AclFileParser`, `Glob`, [RuleText], [RuleException] | ACL file parser; patterns; text encoding; invalid rules |
 /// | [RuleCost] | estimates the heap usage of users |

@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -262,7 +263,7 @@ public final class AccessControl {
 
     /// Escapes names and patterns that contain quotes, which are special in `redis.conf`.
     private static String lineForConfig(User user) {
-        return Stream.of(RuleText.forDisplay(user.line()).split(" ", -1))
+        return Stream.of(LosslessUtf8.decode(RuleText.bytes(user.line())).split(" ", -1))
                 .map(word -> word.contains("\"") || word.contains("'") ? ConfigText.quoted(word) : word)
                 .collect(Collectors.joining(" "));
     }

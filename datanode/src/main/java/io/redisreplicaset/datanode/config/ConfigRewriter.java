@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// CONFIG REWRITE: updates changed values in place, keeps comments and order, and appends missing directives.
 public final class ConfigRewriter {
@@ -91,7 +93,7 @@ public final class ConfigRewriter {
                             .toList();
         }
         String value = settings.render(directive);
-        return List.of(
-                lowerName + " " + (directive.takesManyWords() && !value.isEmpty() ? value : ConfigText.quoted(value)));
+        Stream<String> words = directive.takesManyWords() ? Stream.of(value.split(" ", -1)) : Stream.of(value);
+        return List.of(lowerName + " " + words.map(ConfigText::quoted).collect(Collectors.joining(" ")));
     }
 }

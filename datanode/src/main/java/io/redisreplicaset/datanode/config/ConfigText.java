@@ -1,13 +1,19 @@
 package io.redisreplicaset.datanode.config;
 
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Parses and quotes `redis.conf` text: directive lines, blank lines and `#` comments.
+///
+/// A file may hold any bytes, so all strings here are [LosslessUtf8].
 public final class ConfigText {
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
     /// One directive line, with its source and line number.
     public record Line(String source, int number, List<String> words) {
         public Line {
@@ -31,6 +37,11 @@ public final class ConfigText {
             return name().equalsIgnoreCase("sentinel");
         }
 
+        public boolean mayHoldPassword() {
+            Directive<?> directive = Directives.find(name());
+            return isUser() || isOfSentinel() || (directive != null && directive.isSecret());
+        }
+
         /// The line's location and text, for error messages. Command-line arguments are quoted, as they may contain
         /// spaces.
         public String location() {
@@ -50,6 +61,22 @@ public final class ConfigText {
     }
 
     private ConfigText() {}
+
+    /// The lines of a file, without the byte order mark that some editors add.
+    public static List<String> lines(byte[] file) {
+        String text = LosslessUtf8.decode(file);
+        return text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).lines().toList();
+    }
+
+    /// Splits a line into words and resolves their quotes and escapes.
+    ///
+    /// @throws IllegalArgumentException a quote is not closed
+    public static List<String> split(String line) {
+        byte[] bytes = LosslessUtf8.encode(line);
+        return QuotedWords.split(bytes, 0, bytes.length).stream()
+                .map(LosslessUtf8::decode)
+                .toList();
+    }
 
     /// The settings of a text, in order.
     ///
@@ -77,7 +104,7 @@ public final class ConfigText {
 
     private static List<String> words(String source, int number, String text) throws ConfigException {
         try {
-            return QuotedWords.split(text);
+            return split(text);
         } catch (IllegalArgumentException unbalanced) {
             // Report only the directive name: its arguments may contain a password.
             String name = text.split("\\s", 2)[0];
@@ -105,7 +132,13 @@ public final class ConfigText {
                 case '\r' -> text.append("\\r");
                 case '\0' -> text.append("\\x00");
                 case '\t' -> text.append("\\t");
-                default -> text.append(c);
+                default -> {
+                    if (LosslessUtf8.isRawByte(value, i)) {
+                        text.append("\\x").append(HexFormat.of().toHexDigits((byte) c));
+                    } else {
+                        text.append(c);
+                    }
+                }
             }
         }
         return text.append('"').toString();

@@ -103,8 +103,9 @@ public final class Directives {
     // Replication
     public static final Directive<UpstreamAddress> REPLICA_OF =
             add("replicaof", "slaveof", new UpstreamAddress.Type(), UpstreamAddress.NONE, Change.START);
-    public static final Directive<String> MASTER_USER = text("masteruser", "", Change.LIVE);
-    public static final Directive<String> MASTER_AUTH = secret("masterauth", Change.LIVE);
+    public static final Directive<String> MASTER_USER =
+            add("masteruser", "primaryuser", new ValueType.Binary(), "", Change.LIVE);
+    public static final Directive<String> MASTER_AUTH = secret("masterauth", "primaryauth");
     public static final Directive<Boolean> REPLICA_SERVE_STALE_DATA =
             replica("serve-stale-data", new ValueType.YesNo(), true);
     public static final Directive<Boolean> REPLICA_READ_ONLY = replica("read-only", new ValueType.YesNo(), true);
@@ -120,8 +121,13 @@ public final class Directives {
             whole("repl-diskless-sync-delay", 5, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> REPL_DISKLESS_SYNC_MAX_REPLICAS =
             whole("repl-diskless-sync-max-replicas", 0, 0, INT_MAX, Change.LIVE);
-    public static final Directive<String> REPL_DISKLESS_LOAD =
-            choice("repl-diskless-load", "disabled", Change.LIVE, "disabled", "on-empty-db", "swapdb");
+    /// `flushdb` and `flush-before-load` act as `disabled`.
+    public static final Directive<String> REPL_DISKLESS_LOAD = add(
+            "repl-diskless-load",
+            null,
+            new ValueType.Choice(List.of("disabled", "on-empty-db", "swapdb"), List.of("flushdb", "flush-before-load")),
+            "disabled",
+            Change.LIVE);
     public static final Directive<Boolean> REPL_DISABLE_TCP_NODELAY =
             yesNo("repl-disable-tcp-nodelay", false, Change.LIVE);
     public static final Directive<Long> REPL_PING_PERIOD_SECONDS = add(
@@ -147,7 +153,7 @@ public final class Directives {
     public static final Directive<Boolean> RDB_DELETE_SYNC_FILES = yesNo("rdb-del-sync-files", false, Change.LIVE);
 
     // Security
-    public static final Directive<String> REQUIRE_PASS = secret("requirepass", Change.LIVE);
+    public static final Directive<String> REQUIRE_PASS = secret("requirepass", null);
     /// The path of the ACL file; empty if users are defined in the config file.
     public static final Directive<String> ACL_FILE = text("aclfile", "", Change.START);
     /// Whether a new user may use all channels or none.
@@ -170,10 +176,10 @@ public final class Directives {
             choice("tls-auth-clients", "yes", Change.LIVE, "yes", "no", "optional");
     public static final Directive<String> TLS_CERT_FILE = text("tls-cert-file", "", Change.LIVE);
     public static final Directive<String> TLS_KEY_FILE = text("tls-key-file", "", Change.LIVE);
-    public static final Directive<String> TLS_KEY_FILE_PASS = secret("tls-key-file-pass", Change.LIVE);
+    public static final Directive<String> TLS_KEY_FILE_PASS = secret("tls-key-file-pass", null);
     public static final Directive<String> TLS_CLIENT_CERT_FILE = text("tls-client-cert-file", "", Change.LIVE);
     public static final Directive<String> TLS_CLIENT_KEY_FILE = text("tls-client-key-file", "", Change.LIVE);
-    public static final Directive<String> TLS_CLIENT_KEY_FILE_PASS = secret("tls-client-key-file-pass", Change.LIVE);
+    public static final Directive<String> TLS_CLIENT_KEY_FILE_PASS = secret("tls-client-key-file-pass", null);
     public static final Directive<String> TLS_CA_CERT_FILE = text("tls-ca-cert-file", "", Change.LIVE);
     public static final Directive<String> TLS_CA_CERT_DIR = text("tls-ca-cert-dir", "", Change.LIVE);
     public static final Directive<String> TLS_PROTOCOLS = text("tls-protocols", "", Change.LIVE);
@@ -250,9 +256,18 @@ public final class Directives {
     public static final Directive<Boolean> LATENCY_TRACKING = yesNo("latency-tracking", true, Change.LIVE);
     public static final Directive<List<Double>> LATENCY_PERCENTILES =
             add("latency-tracking-info-percentiles", null, new Percentiles(), Percentiles.DEFAULT, Change.LIVE);
-    public static final Directive<Long> SLOWLOG_SLOWER_THAN_MICROS =
-            whole("slowlog-log-slower-than", 10000, -1, Long.MAX_VALUE, Change.LIVE);
-    public static final Directive<Long> SLOWLOG_MAX_LENGTH = whole("slowlog-max-len", 128, 0, 1_000_000, Change.LIVE);
+    public static final Directive<Long> SLOWLOG_SLOWER_THAN_MICROS = add(
+            "slowlog-log-slower-than",
+            "commandlog-execution-slower-than",
+            new ValueType.IntegerRange(-1, Long.MAX_VALUE),
+            10000L,
+            Change.LIVE);
+    public static final Directive<Long> SLOWLOG_MAX_LENGTH = add(
+            "slowlog-max-len",
+            "commandlog-slow-execution-max-len",
+            new ValueType.IntegerRange(0, 1_000_000),
+            128L,
+            Change.LIVE);
 
     /// The latency monitor records events that take at least this long; 0 disables it.
     public static final Directive<Long> LATENCY_THRESHOLD_MILLIS =
@@ -318,6 +333,7 @@ public final class Directives {
 
     static {
         IgnoredDirectives.all().forEach(Directives::register);
+        OtherVersionDirectives.ALL.forEach(Directives::register);
     }
 
     /// Test and debugging directives, which CONFIG GET returns only by exact name.
@@ -328,11 +344,25 @@ public final class Directives {
             "use-exit-on-panic",
             "watchdog-period");
 
+    /// The aliases that Redis 7.0 lacks.
+    private static final Set<String> LATER_ALIASES = Set.of(
+            "primaryauth",
+            "primaryuser",
+            "commandlog-execution-slower-than",
+            "commandlog-slow-execution-max-len",
+            "server-cpulist",
+            "bio-cpulist",
+            "aof-rewrite-cpulist",
+            "bgsave-cpulist");
+
     private Directives() {}
 
-    /// Whether CONFIG GET returns the directive only by exact name, not by pattern.
-    public static boolean isHidden(Directive<?> directive) {
-        return HIDDEN.contains(directive.name());
+    /// Whether CONFIG GET returns this name only if asked for it exactly. Patterns match what they match in Redis 7.0.
+    public static boolean isHidden(String name) {
+        return HIDDEN.contains(name)
+                || LATER_ALIASES.contains(name)
+                || OtherVersionDirectives.ALL.stream()
+                        .anyMatch(other -> other.name().equals(name));
     }
 
     /// Looks up a directive by name or alias, ignoring case; null if unknown.
@@ -378,8 +408,8 @@ public final class Directives {
         return add(name, null, new ValueType.Choice(List.of(words)), value, change);
     }
 
-    private static Directive<String> secret(String name, Change change) {
-        return register(new Directive<>(name, null, new ValueType.Text(), "", change, true, true));
+    private static Directive<String> secret(String name, @Nullable String alias) {
+        return register(new Directive<>(name, alias, new ValueType.Binary(), "", Change.LIVE, true, true));
     }
 
     /// Registers `<type>-max-listpack-<suffix>` with its legacy ziplist alias.
@@ -387,7 +417,7 @@ public final class Directives {
         return add(
                 type + "-max-listpack-" + suffix,
                 type + "-max-ziplist-" + suffix,
-                new ValueType.IntegerRange(0, INT_MAX),
+                suffix.equals("value") ? new ValueType.Memory(0, INT_MAX) : new ValueType.IntegerRange(0, INT_MAX),
                 value,
                 Change.LIVE);
     }

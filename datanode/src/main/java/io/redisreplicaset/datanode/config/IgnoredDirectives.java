@@ -35,17 +35,17 @@ final class IgnoredDirectives {
         yesNo("use-exit-on-panic", false);
         yesNo("dynamic-hz", true);
         alwaysOn("io-threads-do-reads", null, false);
-        add("cluster-enabled", null, new ValueType.OnlyNo("this node has no cluster mode"), "no");
+        add("cluster-enabled", null, new ValueType.Only("no", "this node has no cluster mode"), "no");
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));
-        add("syslog-enabled", null, new ValueType.OnlyNo("this node has no syslog, use logfile"), "no");
+        add("syslog-enabled", null, new ValueType.Only("no", "this node has no syslog, use logfile"), "no");
         text("syslog-ident", "redis");
         text("syslog-facility", "local0");
-        text("server_cpulist", "");
-        text("bio_cpulist", "");
-        text("aof_rewrite_cpulist", "");
-        text("bgsave_cpulist", "");
+        cpuList("server_cpulist");
+        cpuList("bio_cpulist");
+        cpuList("aof_rewrite_cpulist");
+        cpuList("bgsave_cpulist");
         text("ignore-warnings", "");
         whole("socket-mark-id", 0, 0, 0);
     }
@@ -120,7 +120,11 @@ final class IgnoredDirectives {
     }
 
     private void text(String name, String value) {
-        add(name, null, new ValueType.Text(), value);
+        add(name, null, new ValueType.Binary(), value);
+    }
+
+    private void cpuList(String name) {
+        add(name, name.replace('_', '-'), new ValueType.Binary(), "");
     }
 
     private void choice(String name, String value, String... words) {

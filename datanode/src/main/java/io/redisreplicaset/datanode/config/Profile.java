@@ -68,6 +68,11 @@ public record Profile(
             throw new ConfigException(
                     name + (directive == null ? ": unknown directive" : ": can only be set at startup"));
         }
+        // An older operator lets these aliases into spec.config, because it does not know that they name its settings.
+        boolean isLogin = directive.equals(Directives.MASTER_USER) || directive.equals(Directives.MASTER_AUTH);
+        if (isLogin && !name.equals(directive.name())) {
+            throw new ConfigException(name + ": belongs to the operator");
+        }
         return directive;
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.config;
 
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -69,15 +70,22 @@ public interface ValueType<T> {
     }
 
     /// One of a fixed list of keywords.
-    record Choice(List<String> words) implements ValueType<String> {
+    ///
+    /// @param laterWords keywords of versions after Redis 7.0, which the error message omits to match Redis 7.0's
+    record Choice(List<String> words, List<String> laterWords) implements ValueType<String> {
         public Choice {
             words = List.copyOf(words);
+            laterWords = List.copyOf(laterWords);
+        }
+
+        public Choice(List<String> words) {
+            this(words, List.of());
         }
 
         @Override
         public String parse(List<String> given) throws ConfigException {
             String word = Ascii.lowerCase(given.getFirst());
-            if (!words.contains(word)) {
+            if (!words.contains(word) && !laterWords.contains(word)) {
                 throw new ConfigException("argument(s) must be one of the following: " + String.join(", ", words));
             }
             return word;
@@ -89,16 +97,16 @@ public interface ValueType<T> {
         }
     }
 
-    /// A Redis yes/no option for which this server supports only `no`.
+    /// A Redis option of which this server supports only one value.
     ///
     /// @param why the reason given in the error for any other value
-    record OnlyNo(String why) implements ValueType<String> {
+    record Only(String supported, String why) implements ValueType<String> {
         @Override
         public String parse(List<String> given) throws ConfigException {
-            if (!given.getFirst().equalsIgnoreCase("no")) {
-                throw new ConfigException("argument must be 'no': " + why);
+            if (!given.getFirst().equalsIgnoreCase(supported)) {
+                throw new ConfigException("argument must be '" + supported + "': " + why);
             }
-            return "no";
+            return supported;
         }
 
         @Override
@@ -107,8 +115,24 @@ public interface ValueType<T> {
         }
     }
 
-    /// A single string argument.
+    /// A single argument in UTF-8, such as a path or a host name, which Java cannot pass to the OS as raw bytes.
     record Text() implements ValueType<String> {
+        @Override
+        public String parse(List<String> words) throws ConfigException {
+            if (LosslessUtf8.hasRawBytes(words.getFirst())) {
+                throw new ConfigException("argument must be valid UTF-8");
+            }
+            return words.getFirst();
+        }
+
+        @Override
+        public String render(String value) {
+            return value;
+        }
+    }
+
+    /// A single argument of any bytes, such as a password, as [LosslessUtf8].
+    record Binary() implements ValueType<String> {
         @Override
         public String parse(List<String> words) {
             return words.getFirst();
@@ -124,7 +148,7 @@ public interface ValueType<T> {
     record FileName() implements ValueType<String> {
         @Override
         public String parse(List<String> words) throws ConfigException {
-            String name = words.getFirst();
+            String name = new Text().parse(words);
             if (!name.matches("[^/\\\\\\x00]+") || name.equals(".") || name.equals("..")) {
                 throw new ConfigException("argument must be a name, not a path");
             }
@@ -184,6 +208,9 @@ public interface ValueType<T> {
             case "mb" -> 1024L * 1024;
             case "g" -> 1000_000_000L;
             case "gb" -> 1024L * 1024 * 1024;
+            case "ki", "kib", "mi", "mib", "gi", "gib" ->
+                throw new ConfigException("argument must be a memory value: write " + word + " as "
+                        + lower.substring(0, digits + 1) + "b");
             default -> throw new ConfigException("argument must be a memory value");
         };
         try {

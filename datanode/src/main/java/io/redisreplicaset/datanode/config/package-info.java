@@ -7,11 +7,12 @@
 /// | file | duty |
 /// |---|---|
 /// | [Directives], `IgnoredDirectives` | the directive table; directives that are accepted but ignored |
+/// | `OtherVersionDirectives` | the ignored directives of other Redis versions and of Valkey |
 /// | [Directive], [ValueType] | one directive; parsing and formatting its value |
 /// | [Settings], [SettingsBuilder] | the current values; building them from the file and the command line |
 /// | [ConfigText], [ConfigRewriter] | the `redis.conf` parser; CONFIG REWRITE |
 /// | [MemberSettings] | limits on CONFIG SET on a replica set member |
-/// | [ConfigException] | an invalid value |
+/// | [ConfigException], [ConfigErrors] | an invalid value; all errors of one start |
 ///
 /// | special value types | duty |
 /// |---|---|

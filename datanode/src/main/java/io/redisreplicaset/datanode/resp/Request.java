@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.resp;
 import io.redisreplicaset.datanode.buffer.ByteSink;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -246,6 +247,11 @@ public final class Request {
     /// and messages, never for data.
     public String text(int index) {
         return new String(buffer, offsets[index], Math.min(lengths[index], MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+    }
+
+    /// Like [#text], but keeps invalid bytes, which a setting such as a password may have.
+    public String losslessText(int index) {
+        return LosslessUtf8.decode(buffer, offsets[index], Math.min(lengths[index], MAX_TEXT_BYTES));
     }
 
     /// Whether an argument equals the word, ignoring case.

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.buffer.Splices;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -240,7 +241,7 @@ public final class RespWriter {
     }
 
     public void bulk(String text) {
-        bulk(text.getBytes(StandardCharsets.UTF_8));
+        bulk(LosslessUtf8.encode(text));
     }
 
     /// Writes an integer as a bulk string.

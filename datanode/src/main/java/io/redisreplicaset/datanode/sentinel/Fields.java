@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.sentinel;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.text.GlobPattern;
-import java.nio.charset.StandardCharsets;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ final class Fields {
     }
 
     static RespValue bulk(String text) {
-        return new RespValue.Bulk(text.getBytes(StandardCharsets.UTF_8));
+        return new RespValue.Bulk(LosslessUtf8.encode(text));
     }
 
     static RespValue array(RespValue... elements) {
@@ -53,13 +53,13 @@ final class Fields {
 
     /// Parses a non-negative integer. Returns -1 if the word is not one.
     static long natural(String word) {
-        byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = LosslessUtf8.encode(word);
         return DecimalText.isLong(bytes, 0, bytes.length)
                 ? Math.max(-1, DecimalText.parse(bytes, 0, bytes.length))
                 : -1;
     }
 
     static boolean matches(String pattern, String name) {
-        return GlobPattern.matches(pattern.getBytes(StandardCharsets.UTF_8), name.getBytes(StandardCharsets.UTF_8));
+        return GlobPattern.matches(LosslessUtf8.encode(pattern), LosslessUtf8.encode(name));
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.sentinel;
 
+import io.redisreplicaset.datanode.config.ConfigErrors;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import java.util.ArrayDeque;
@@ -23,6 +24,7 @@ public final class SentinelFile {
 
     /// Accepts lines in any order: applies global options first, then `monitor`, then per-master directives.
     static void load(SentinelContext self, List<ConfigText.Line> lines) throws ConfigException {
+        ConfigErrors errors = new ConfigErrors();
         for (ConfigText.Line line : lines.stream()
                 .sorted(Comparator.comparingInt(SentinelFile::pass))
                 .toList()) {
@@ -31,11 +33,11 @@ public final class SentinelFile {
                 apply(self, name, line.arguments().stream().skip(1).toList());
             } catch (SentinelException refused) {
                 // Do not echo the line: a malformed one may contain a password in any position.
-                throw new ConfigException(
-                        line.source() + (line.number() > 0 ? " line " + line.number() : "") + ": 'sentinel " + name
-                                + " ...': " + refused.reply().asText().replaceFirst("^ERR ", ""));
+                errors.add(line.source() + (line.number() > 0 ? " line " + line.number() : "") + ": 'sentinel " + name
+                        + " ...': " + refused.reply().asText().replaceFirst("^ERR ", ""));
             }
         }
+        errors.throwIfAny();
     }
 
     private static int pass(ConfigText.Line line) {
@@ -47,7 +49,11 @@ public final class SentinelFile {
 
     private static String keyword(List<String> words) {
         String word = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
-        return word.equals("known-slave") ? "known-replica" : word;
+        return switch (word) {
+            case "known-slave" -> "known-replica";
+            case "primary-reboot-down-after-period" -> Option.MASTER_REBOOT_DOWN_AFTER_PERIOD.word();
+            default -> word;
+        };
     }
 
     private static void apply(SentinelContext self, String name, List<String> words) {

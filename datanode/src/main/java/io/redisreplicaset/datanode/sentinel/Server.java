@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.sentinel;
 
 import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.util.List;
 
 /// A master or a replica. It stays the same object, with its links, when a failover gives it the other role.
@@ -245,8 +246,10 @@ final class Server extends Instance {
         @Override
         public void pushed(RespValue value) {
             helloAt = self.now;
-            if (value instanceof RespValue.Sequence(List<RespValue> parts) && parts.size() == 3) {
-                Gossip.onHello(self, parts.getLast().asText());
+            if (value instanceof RespValue.Sequence(List<RespValue> parts)
+                    && parts.size() == 3
+                    && parts.getLast() instanceof RespValue.Bulk(byte[] hello)) {
+                Gossip.onHello(self, LosslessUtf8.decode(hello));
             }
         }
     }

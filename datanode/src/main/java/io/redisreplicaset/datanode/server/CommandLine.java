@@ -1,18 +1,13 @@
 package io.redisreplicaset.datanode.server;
 
+import io.redisreplicaset.datanode.config.ConfigErrors;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
 import io.redisreplicaset.datanode.config.UpstreamAddress;
-import io.redisreplicaset.datanode.failure.PlainReason;
-import io.redisreplicaset.datanode.text.QuotedWords;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.redisreplicaset.datanode.server.files.ConfigLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +28,8 @@ record CommandLine(
         Map<String, String> renamedCommands,
         List<String> warnings,
         Optional<List<ConfigText.Line>> sentinel) {
-    /// Limits `include` nesting, so that circular includes fail.
-    private static final int MAX_INCLUDE_DEPTH = 16;
+    /// The JVM puts this character in place of the bytes of an argument that are invalid in the locale's encoding.
+    private static final String UNDECODABLE = "\uFFFD";
 
     private static final String SENTINEL = "--sentinel";
     private static final long SENTINEL_PORT = 26_379;
@@ -85,23 +80,26 @@ record CommandLine(
             builder.settings().set(Directives.PORT, SENTINEL_PORT);
             builder.settings().set(Directives.PROTECTED_MODE, false);
         }
+        ConfigErrors errors = new ConfigErrors();
+        ConfigLoader loader = new ConfigLoader(builder, errors);
         int next = 0;
         Optional<Path> file = Optional.empty();
         if (!arguments.isEmpty() && !arguments.getFirst().startsWith("--")) {
             next = 1;
             if (arguments.getFirst().equals("-")) {
-                addAll(builder, "standard input", standardInput(), 0);
+                loader.addStandardInput();
             } else {
                 Path path = Path.of(arguments.getFirst()).toAbsolutePath();
-                addFile(builder, path, 0);
+                loader.addFile(path);
                 file = Optional.of(path);
             }
         }
-        addOptions(builder, arguments.subList(next, arguments.size()));
+        addOptions(loader, arguments.subList(next, arguments.size()));
+        errors.throwIfAny();
         List<ConfigText.Line> lines = builder.sentinelLines();
         if (isSentinel) {
             requireFileOfSentinel(file, lines);
-            withoutData(builder);
+            withoutData(builder.settings());
         } else if (!lines.isEmpty()) {
             throw new ConfigException(lines.getFirst().redactedLocation()
                     + ": this directive is valid only in Sentinel mode; start with " + SENTINEL);
@@ -144,9 +142,8 @@ record CommandLine(
 
     /// Disables persistence and replication for a Sentinel. Its config is often copied from a server's, and it may
     /// share that server's directory.
-    private static void withoutData(SettingsBuilder builder) throws ConfigException {
-        addOption(builder, List.of("appendonly", "no"));
-        Settings settings = builder.settings();
+    private static void withoutData(Settings settings) {
+        settings.set(Directives.APPEND_ONLY, false);
         settings.set(Directives.SAVE, List.of());
         settings.set(Directives.SHUTDOWN_ON_SIGINT, Directives.SHUTDOWN_ON_SIGINT.defaultValue());
         settings.set(Directives.SHUTDOWN_ON_SIGTERM, Directives.SHUTDOWN_ON_SIGTERM.defaultValue());
@@ -154,51 +151,20 @@ record CommandLine(
         settings.set(Directives.REPLICASET_ID, "");
     }
 
-    private static void addFile(SettingsBuilder builder, Path path, int depth) throws ConfigException {
-        if (depth > MAX_INCLUDE_DEPTH) {
-            throw new ConfigException("include " + path + ": more than " + MAX_INCLUDE_DEPTH + " files deep");
-        }
-        try {
-            addAll(builder, path.toString(), Files.readAllLines(path), depth);
-        } catch (IOException unreadable) {
-            throw new ConfigException("can't read config file '" + path + "': " + PlainReason.of(unreadable));
-        }
-    }
-
-    private static void addAll(SettingsBuilder builder, String source, List<String> lines, int depth)
-            throws ConfigException {
-        for (ConfigText.Line line : ConfigText.parse(source, lines)) {
-            if (line.name().equalsIgnoreCase("include") && line.arguments().size() == 1) {
-                addFile(builder, Path.of(line.arguments().getFirst()).toAbsolutePath(), depth + 1);
-            } else {
-                builder.add(line);
-            }
-        }
-    }
-
-    private static List<String> standardInput() throws ConfigException {
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            return reader.lines().toList();
-        } catch (IOException unreadable) {
-            throw new ConfigException(
-                    "can't read the configuration from standard input: " + PlainReason.of(unreadable));
-        }
-    }
-
     /// Parses `--name value value --name value …`, and also `"--name value value"`. A directive's first value may start
     /// with `--`; any later argument that does starts a new directive.
-    private static void addOptions(SettingsBuilder builder, List<String> arguments) throws ConfigException {
+    private static void addOptions(ConfigLoader loader, List<String> arguments) throws ConfigException {
         List<String> words = new ArrayList<>();
         for (String argument : arguments) {
             boolean wantsWord = words.size() == 1 && !isLoneSave(words);
             if (argument.startsWith("--") && argument.length() > 2 && !wantsWord) {
-                addOption(builder, words);
+                addOption(loader, words);
                 words = new ArrayList<>(split(argument.substring(2)));
             } else {
                 words.add(argument);
             }
         }
-        addOption(builder, words);
+        addOption(loader, words);
     }
 
     /// `--save` without values means `save ""`, because a generated command line may have an empty list of save points.
@@ -208,7 +174,7 @@ record CommandLine(
 
     private static List<String> split(String option) throws ConfigException {
         try {
-            return QuotedWords.split(option);
+            return ConfigText.split(option);
         } catch (IllegalArgumentException unbalanced) {
             // Report only the directive name: its value may be a password.
             throw new ConfigException(
@@ -216,11 +182,16 @@ record CommandLine(
         }
     }
 
-    private static void addOption(SettingsBuilder builder, List<String> words) throws ConfigException {
+    private static void addOption(ConfigLoader loader, List<String> words) throws ConfigException {
         if (words.isEmpty()) {
             return;
         }
         // `--replicaof "host port"` is equivalent to two separate arguments.
-        builder.add(new ConfigText.Line("command line", 0, isLoneSave(words) ? List.of("save", "") : words));
+        ConfigText.Line line = new ConfigText.Line("command line", 0, isLoneSave(words) ? List.of("save", "") : words);
+        if (line.mayHoldPassword() && words.stream().anyMatch(word -> word.contains(UNDECODABLE))) {
+            throw new ConfigException(
+                    line.redactedLocation() + ": the value is not valid text in this locale. Put it in a config file");
+        }
+        loader.add(line);
     }
 }

@@ -6,6 +6,7 @@
 /// |---|---|
 /// | [Ascii] | ASCII encoding and lower-casing |
 /// | [DecimalText], [DecimalFraction], [FloatText] | integers; INCRBYFLOAT values; doubles |
+/// | [LosslessUtf8] | strings that keep bytes which are not UTF-8 |
 /// | [GlobPattern] | patterns such as `k[0-9]*` |
 /// | [QuotedWords] | splits inline commands and config lines into arguments |
 @NullMarked

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.tls;
 
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
@@ -115,7 +115,7 @@ final class PrivateKeys {
         byte[] last = {};
         while (secret.size() < secretBytes) {
             md5.update(last);
-            md5.update(password.getBytes(StandardCharsets.UTF_8));
+            md5.update(LosslessUtf8.encode(password));
             last = md5.digest(Arrays.copyOf(iv, SALT_BYTES));
             secret.writeBytes(last);
         }

@@ -12,7 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class DirectivesTest {
-    private static final Set<String> WITHOUT_OLD_NAME = Set.of("replica-announced", "replica-ignore-disk-write-errors");
+    private static final Set<String> WITHOUT_OLD_NAME =
+            Set.of("replica-announced", "replica-ignore-disk-write-errors", "replica-full-sync-buffer-limit");
 
     private static String described(String name, Directive<?> directive) {
         String facts =

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Profile;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +27,7 @@ final class ConfigChangesTest {
         node.config.set(List.of(namesAndValues), true);
     }
 
-    private String value(io.redisreplicaset.datanode.config.Directive<?> directive) {
+    private String value(Directive<?> directive) {
         return node.core.env().settings().render(directive);
     }
 
@@ -248,5 +251,34 @@ final class ConfigChangesTest {
 
         assertThat(node.client().send("CONFIG REWRITE")).startsWith("-ERR Rewriting config file: ");
         assertThat(node.dependencies.fileLines).containsExactly("dir \"half");
+    }
+
+    @Test
+    void a_password_keeps_bytes_that_are_not_utf8() {
+        ClientUnderTest client = node.client();
+        byte[] password = {(byte) 0xFF, 'a'};
+
+        client.send(Ascii.bytes("CONFIG"), Ascii.bytes("SET"), Ascii.bytes("requirepass"), password);
+
+        assertThat(client.send("AUTH", "\uFFFDa")).startsWith("-WRONGPASS");
+        assertThat(client.send(Ascii.bytes("AUTH"), password)).isEqualTo("+OK");
+        assertThat(client.send("CONFIG GET requirepass")).contains(client.send(Ascii.bytes("ECHO"), password));
+    }
+
+    @Test
+    void an_alias_does_not_get_around_the_limits_of_a_member() {
+        ClientUnderTest client = new EngineUnderTest(true).client();
+
+        for (String name : List.of("primaryauth", "primaryuser")) {
+            assertThat(client.send("CONFIG SET " + name + " x")).contains("clients cannot change it");
+            assertThatThrownBy(() -> Profile.parse("config " + name + " x\nend\n"))
+                    .hasMessage(name + ": belongs to the operator");
+        }
+    }
+
+    @Test
+    void names_of_other_versions_match_no_pattern() {
+        assertThat(node.client().send("CONFIG GET *")).doesNotContain("primaryauth", "lookahead");
+        assertThat(node.client().send("CONFIG GET lookahead")).contains("16");
     }
 }

@@ -310,4 +310,18 @@ final class SentinelMachineTest {
 
         assertThat(master.upstream).isEqualTo(6381);
     }
+
+    @Test
+    void reads_the_directive_names_of_valkey_and_reports_all_unknown_ones() {
+        assertThatThrownBy(() -> World.converged(
+                        1,
+                        1,
+                        1,
+                        "sentinel primary-reboot-down-after-period m 0",
+                        "sentinel colour red",
+                        "sentinel shape m round"))
+                .hasStackTraceContaining("2 errors")
+                .hasStackTraceContaining("'sentinel colour ...'")
+                .hasStackTraceContaining("'sentinel shape ...'");
+    }
 }

@@ -48,4 +48,11 @@ final class CommandLineTest {
                 .hasMessageContaining("'requirepass ...'")
                 .hasMessageNotContaining("secret");
     }
+
+    @Test
+    void refuses_a_password_whose_bytes_the_jvm_has_replaced() {
+        assertThatThrownBy(() -> parse("--requirepass", "\uFFFDsecret"))
+                .hasMessageEndingWith("Put it in a config file")
+                .hasMessageNotContaining("secret");
+    }
 }

@@ -22,6 +22,7 @@ public final class ConfigKeys {
             "bind-source-addr",
             "unixsocket",
             "unixsocketperm",
+            "unixsocketgroup",
             "protected-mode",
             "admin-port",
             "admin-bind",
@@ -52,6 +53,8 @@ public final class ConfigKeys {
             "requirepass",
             "masterauth",
             "masteruser",
+            "primaryauth",
+            "primaryuser",
             "user",
             "aclfile",
             "sentinel"));

@@ -16,13 +16,19 @@ final class ConfigValues {
             "auto-aof-rewrite-min-size",
             "client-output-buffer-limit",
             "client-query-buffer-limit",
+            "hash-max-listpack-value",
+            "hash-max-ziplist-value",
             "hll-sparse-max-bytes",
             "loading-process-events-interval-bytes",
             "maxmemory",
             "maxmemory-clients",
             "proto-max-bulk-len",
             "repl-backlog-size",
-            "stream-node-max-bytes");
+            "replica-full-sync-buffer-limit",
+            "slowlog-entry-max-string-len",
+            "stream-node-max-bytes",
+            "zset-max-listpack-value",
+            "zset-max-ziplist-value");
 
     /// Sizes that Redis parses itself. `100m` is 100 million bytes in Redis, but 0.1 bytes in Kubernetes.
     private static final Pattern REDIS_SIZE = Pattern.compile("[0-9]+([kmg]?b?)", Pattern.CASE_INSENSITIVE);

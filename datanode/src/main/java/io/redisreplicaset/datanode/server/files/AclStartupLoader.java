@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.ConfigErrors;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
@@ -32,14 +33,7 @@ public final class AclStartupLoader {
             throw new ConfigException(lines.getFirst().redactedLocation()
                     + ": users can't be defined both in aclfile and in the config file. Remove one of " + "the two");
         }
-        Set<String> seen = new HashSet<>();
-        for (ConfigText.Line line : lines) {
-            if (!seen.add(line.arguments().getFirst())) {
-                throw new ConfigException(line.redactedLocation() + ": Duplicate user found. A user can only be defined"
-                        + " once in config files");
-            }
-            define(access.users(), line);
-        }
+        defineAll(access.users(), lines);
         if (!file.isEmpty()) {
             access.useFile(new UserFileOnDisk(directory.resolve(file)));
             try {
@@ -51,7 +45,21 @@ public final class AclStartupLoader {
         warn(settings, log, access);
     }
 
-    private static void define(Users users, ConfigText.Line line) throws ConfigException {
+    private static void defineAll(Users users, List<ConfigText.Line> lines) throws ConfigException {
+        ConfigErrors errors = new ConfigErrors();
+        Set<String> seen = new HashSet<>();
+        for (ConfigText.Line line : lines) {
+            if (seen.add(line.arguments().getFirst())) {
+                define(users, line, errors);
+            } else {
+                errors.add(line.redactedLocation()
+                        + ": Duplicate user found. A user can only be defined once in config files");
+            }
+        }
+        errors.throwIfAny();
+    }
+
+    private static void define(Users users, ConfigText.Line line, ConfigErrors errors) {
         List<String> rules = new ArrayList<>();
         String name = RuleText.of(line.arguments().getFirst());
         if (users.find(name) != null) {
@@ -62,7 +70,10 @@ public final class AclStartupLoader {
         try {
             users.set(name, rules);
         } catch (RuleException refused) {
-            throw new ConfigException(line.redactedLocation() + ": " + refused.reason());
+            // Give the position instead of the word, which may be a password that lacks its `>`.
+            int index = line.words().stream().map(RuleText::of).toList().lastIndexOf(refused.rule());
+            errors.add(line.redactedLocation() + ": " + refused.reason()
+                    + (index < 0 ? "" : " (word " + (index + 1) + ")"));
         }
     }
 

@@ -1,11 +1,12 @@
 package io.redisreplicaset.datanode.server.files;
 
+import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.engine.ConfigChanges;
 import io.redisreplicaset.datanode.persistence.disk.DirectorySync;
 import io.redisreplicaset.datanode.persistence.disk.DiskErrorText;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +30,13 @@ public record ConfigOnDisk(Path file, TimedFileTask disk) implements ConfigChang
 
     @Override
     public List<String> read() throws IOException {
-        return disk.run(() -> Files.readAllLines(file));
+        return disk.run(() -> ConfigText.lines(Files.readAllBytes(file)));
     }
 
     @Override
     public void write(List<String> lines) throws IOException {
         String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-        disk.run(() -> replace(file, text.getBytes(StandardCharsets.UTF_8)));
+        disk.run(() -> replace(file, LosslessUtf8.encode(text)));
     }
 
     /// Deletes temporary files left by killed processes, because they contain passwords. The caller must be the config

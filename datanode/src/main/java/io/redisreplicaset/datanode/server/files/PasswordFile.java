@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,13 +48,17 @@ public final class PasswordFile {
                     directive + ": required with replicaset-id. Set it to a file with the password that the "
                             + "coordinator and peers log in with");
         }
-        return new InternalPassword(read(directive, path), new SecureRandom());
+        String password = read(directive, path);
+        if (LosslessUtf8.hasRawBytes(password)) {
+            throw new ConfigException(directive + ": " + path + ": the password must be valid UTF-8");
+        }
+        return new InternalPassword(password, new SecureRandom());
     }
 
     private static String read(String source, String path) throws ConfigException {
         String password;
         try {
-            password = withoutLineEnd(Files.readString(Path.of(path)));
+            password = withoutLineEnd(LosslessUtf8.decode(Files.readAllBytes(Path.of(path))));
         } catch (IOException unreadable) {
             throw new ConfigException(source + ": can't read " + path + ": " + PlainReason.of(unreadable));
         }

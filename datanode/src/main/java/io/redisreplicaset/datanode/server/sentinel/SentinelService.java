@@ -19,10 +19,10 @@ import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
 import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.SentinelLinks;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -112,7 +112,7 @@ public final class SentinelService implements EventLoopTask {
             case SentinelEffect.Resolve(String host) -> links.resolve(host);
             case SentinelEffect.Announce(String event, String payload, boolean isWarning) -> {
                 env.log().log(isWarning ? NodeLog.Level.WARNING : NodeLog.Level.NOTICE, event + " " + payload);
-                pubSub.publish(Ascii.bytes(event), payload.getBytes(StandardCharsets.UTF_8));
+                pubSub.publish(Ascii.bytes(event), LosslessUtf8.encode(payload));
             }
             case SentinelEffect.LogMessage(String sentence) -> env.log().warning(sentence);
             case SentinelEffect.RunScript(long job, List<String> command) -> scripts.start(job, command);

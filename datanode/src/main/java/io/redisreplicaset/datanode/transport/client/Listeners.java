@@ -11,6 +11,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.IntegerUnixChannelOption;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
@@ -27,8 +28,6 @@ import io.redisreplicaset.datanode.transport.SocketOptions;
 import io.redisreplicaset.datanode.transport.TlsDetectionHandler;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
@@ -48,9 +47,11 @@ public final class Listeners {
     /// Connections accepted per event-loop iteration. The epoll transport's default is one.
     private static final int ACCEPTS_PER_ITERATION = 128;
 
-    /// @param address the address as written in `bind`
+    /// Linux's socket option 26 at level `IPPROTO_IPV6`.
+    private static final ChannelOption<Integer> IPV6_V6ONLY = new IntegerUnixChannelOption("IPV6_V6ONLY", 41, 26);
+
     /// @param port the directive that configures this port
-    private record Endpoint(String address, int number, Directive<Long> port) {}
+    private record Endpoint(BindAddress address, int number, Directive<Long> port) {}
 
     /// Thrown if a port cannot be bound.
     private static final class PortRefused extends IOException {
@@ -127,7 +128,7 @@ public final class Listeners {
     }
 
     private void updateBindings(Settings settings) throws IOException {
-        List<String> addresses = settings.get(Directives.BIND);
+        List<BindAddress> addresses = BindAddress.of(settings.get(Directives.BIND));
         // Close obsolete listeners first: `*` cannot be bound while a specific address holds the same port.
         channels.entrySet().removeIf(each -> {
             Endpoint endpoint = each.getKey();
@@ -155,9 +156,9 @@ public final class Listeners {
     private void bindAll(Settings settings, Directive<Long> port, Supplier<ServerBootstrap> bootstrap)
             throws IOException {
         int number = (int) settings.whole(port);
-        List<String> addresses = number == 0 ? List.of() : settings.get(Directives.BIND);
+        List<BindAddress> addresses = number == 0 ? List.of() : BindAddress.of(settings.get(Directives.BIND));
         boolean hasOne = addresses.isEmpty();
-        for (String address : addresses) {
+        for (BindAddress address : addresses) {
             Endpoint endpoint = new Endpoint(address, number, port);
             hasOne |= channels.containsKey(endpoint) || bind(endpoint, bootstrap.get());
         }
@@ -167,26 +168,26 @@ public final class Listeners {
     }
 
     private boolean bind(Endpoint endpoint, ServerBootstrap bootstrap) throws IOException {
-        // As in Redis, a "-" prefix marks an address that is skipped if unavailable.
-        boolean isOptional = endpoint.address.startsWith("-");
-        String address = isOptional ? endpoint.address.substring(1) : endpoint.address;
+        BindAddress address = endpoint.address;
         try {
-            InetAddress host =
-                    address.equals("*") ? new InetSocketAddress(0).getAddress() : InetAddress.getByName(address);
+            if (address.isIpv6Only()) {
+                if (mainLoop.kind() == TransportKind.NIO) {
+                    throw new IOException("the NIO transport can't listen on IPv6 only; use * or a specific address");
+                }
+                bootstrap.option(IPV6_V6ONLY, 1);
+            }
             channels.put(
                     endpoint,
-                    listen(
-                            bootstrap.channelFactory(mainLoop.kind()::server),
-                            new InetSocketAddress(host, endpoint.number)));
+                    listen(bootstrap.channelFactory(mainLoop.kind()::server), address.resolve(endpoint.number)));
             return true;
         } catch (IOException failed) {
-            if (isOptional) {
+            if (address.isOptional()) {
                 return false;
             }
             throw new PortRefused(
                     endpoint.number,
-                    "Could not create server TCP listening socket " + address + ":" + endpoint.number + ": bind: "
-                            + PlainReason.of(failed),
+                    "Could not create server TCP listening socket " + address.host() + ":" + endpoint.number
+                            + ": bind: " + PlainReason.of(failed),
                     failed);
         }
     }

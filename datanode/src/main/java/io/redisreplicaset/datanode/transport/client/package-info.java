@@ -5,7 +5,7 @@
 /// | `IoThreadBridge` | forwards the events of an I/O thread to the main thread |
 /// | `StandbyLoop`, `ControlConnection` | the loop that answers while the main thread is busy; a connection on it |
 /// | [ConnectionSorter], `HeldInput` | moves a new connection to its loop; input that waits for a session |
-/// | [Listeners], `ProtectedMode` | the listening sockets; `protected-mode` |
+/// | [Listeners], `BindAddress`, `ProtectedMode` | the listening sockets; `bind`; `protected-mode` |
 /// | [ClientSession], `OutputBufferLimiter` | one client connection; `client-output-buffer-limit` |
 /// | `PreparedOutput` | a client's output in buffers |
 /// | `QueryBuffer` | a client's query buffer |

@@ -2,10 +2,12 @@ package io.redisreplicaset.datanode.server.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +54,7 @@ final class AclStartupLoaderTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of("user ann <secret")))
                 .withMessage("redis.conf line 1: 'user (redacted)': The password you are trying to remove from the user"
-                        + " does not exist");
+                        + " does not exist (word 3)");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of("user ann on", "user ann off")))
                 .withMessageContaining("line 2")
@@ -63,5 +65,28 @@ final class AclStartupLoaderTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of(), "aclfile missing.acl"))
                 .withMessageContaining("missing.acl': No such file or directory");
+    }
+
+    @Test
+    void may_have_the_rules_of_other_versions_and_keep_their_denials() throws ConfigException, IOException {
+        Files.writeString(directory.resolve("users.acl"), "# staff\nuser ann on alldbs +@all -VADD -@array +stralgo\n");
+
+        assertThat(started(List.of(), "aclfile users.acl").client().send("ACL LIST"))
+                .contains("\"user ann on resetchannels +@all -@array -vadd\"");
+    }
+
+    @Test
+    void are_all_reported_if_limited_to_databases_or_mistyped() {
+        assertThatThrownBy(() -> started(List.of("user a db=0,1", "user b (resetdbs +get)", "user c -flushal")))
+                .hasMessageContainingAll("3 errors", "cannot be limited to some databases", "-flushal");
+    }
+
+    @Test
+    void keep_bytes_that_are_not_utf8_in_a_rewrite() throws ConfigException {
+        EngineUnderTest node = started(List.of("user ann \"~\\xff*\""));
+
+        String line = node.core.clientState().access().linesForConfig().getFirst();
+
+        assertThat(LosslessUtf8.encode(line)).containsSequence('~', 0xFF, '*');
     }
 }

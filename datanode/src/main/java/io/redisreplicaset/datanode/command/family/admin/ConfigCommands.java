@@ -78,7 +78,7 @@ final class ConfigCommands {
             }
             byte[] pattern = Ascii.lowerCase(in.text(i)).getBytes(StandardCharsets.UTF_8);
             for (Map.Entry<String, Directive<?>> each : Directives.all().entrySet()) {
-                boolean isShown = !Directives.isHidden(each.getValue());
+                boolean isShown = !Directives.isHidden(each.getKey());
                 if (isShown && GlobPattern.matches(pattern, each.getKey().getBytes(StandardCharsets.UTF_8))) {
                     found.put(each.getKey(), in.node().settings().render(each.getValue()));
                 }
@@ -108,7 +108,7 @@ final class ConfigCommands {
         Map<Directive<?>, String> before = new LinkedHashMap<>();
         for (int i = 2; i < in.count(); i += 2) {
             namesAndValues.add(in.text(i));
-            namesAndValues.add(in.text(i + 1));
+            namesAndValues.add(in.request().losslessText(i + 1));
             Directive<?> directive = Directives.find(in.text(i));
             if (directive != null && directive.isSecret()) {
                 in.secret(i + 1);

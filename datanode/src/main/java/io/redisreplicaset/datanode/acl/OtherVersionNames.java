@@ -1,0 +1,31 @@
+package io.redisreplicaset.datanode.acl;
+
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Set;
+
+/// Commands and categories that the ACL files of Redis 6.2 to 8.8 and Valkey 7.2 to 9.1 can name, but Redis 7.0 lacks.
+///
+/// A rule may name one even if this server lacks it too. Any other unknown name is an error, so that a mistyped
+/// `-flushal` does not leave the command allowed.
+final class OtherVersionNames {
+    private static final Set<String> NAMES = Set.of("""
+            @array @bloom @cms @cuckoo @json @search @tdigest @timeseries @topk
+            host: post stralgo
+            arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext
+            arop arring arscan arseek arset
+            vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim
+            delex digest increx msetex xackdel xcfgset xdelex xidmprecord xnack
+            client|capa client|import-source script|show
+            commandlog commandlog|get commandlog|help commandlog|len commandlog|reset
+            hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop
+            clusterscan trimslots cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations
+            cluster|migrateslots cluster|migration cluster|myshardid cluster|slot-stats cluster|syncslots
+            """.split("\\s+"));
+
+    private OtherVersionNames() {}
+
+    /// @param name a command, or a category with its `@`
+    static boolean contains(String name) {
+        return NAMES.contains(Ascii.lowerCase(name));
+    }
+}
