@@ -2253,9 +2253,24 @@ spec:
             - fieldPath: ".config['cluster-announce-bus-port']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-announce-bus-port'].hasValue()"
+            - fieldPath: ".config['cluster-announce-client-ipv4']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-client-ipv4'].hasValue()"
+            - fieldPath: ".config['cluster-announce-client-ipv6']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-client-ipv6'].hasValue()"
+            - fieldPath: ".config['cluster-announce-client-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-client-port'].hasValue()"
+            - fieldPath: ".config['cluster-announce-client-tls-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-client-tls-port'].hasValue()"
             - fieldPath: ".config['cluster-announce-hostname']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-announce-hostname'].hasValue()"
+            - fieldPath: ".config['cluster-announce-human-nodename']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-human-nodename'].hasValue()"
             - fieldPath: ".config['cluster-announce-ip']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-announce-ip'].hasValue()"
@@ -2265,21 +2280,42 @@ spec:
             - fieldPath: ".config['cluster-announce-tls-port']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-announce-tls-port'].hasValue()"
+            - fieldPath: ".config['cluster-blacklist-ttl']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-blacklist-ttl'].hasValue()"
+            - fieldPath: ".config['cluster-compatibility-sample-ratio']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-compatibility-sample-ratio'].hasValue()"
             - fieldPath: ".config['cluster-config-file']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-config-file'].hasValue()"
+            - fieldPath: ".config['cluster-config-save-behavior']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-config-save-behavior'].hasValue()"
+            - fieldPath: ".config['cluster-databases']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-databases'].hasValue()"
             - fieldPath: ".config['cluster-enabled']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-enabled'].hasValue()"
             - fieldPath: ".config['cluster-link-sendbuf-limit']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-link-sendbuf-limit'].hasValue()"
+            - fieldPath: ".config['cluster-manual-failover-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-manual-failover-timeout'].hasValue()"
+            - fieldPath: ".config['cluster-message-gossip-perc']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-message-gossip-perc'].hasValue()"
             - fieldPath: ".config['cluster-migration-barrier']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-migration-barrier'].hasValue()"
             - fieldPath: ".config['cluster-node-timeout']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-node-timeout'].hasValue()"
+            - fieldPath: ".config['cluster-ping-interval']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-ping-interval'].hasValue()"
             - fieldPath: ".config['cluster-port']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-port'].hasValue()"
@@ -2301,6 +2337,24 @@ spec:
             - fieldPath: ".config['cluster-slave-validity-factor']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'cluster-slave-validity-factor'].hasValue()"
+            - fieldPath: ".config['cluster-slot-migration-handoff-max-lag-bytes']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-migration-handoff-max-lag-bytes'].hasValue()"
+            - fieldPath: ".config['cluster-slot-migration-log-max-len']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-migration-log-max-len'].hasValue()"
+            - fieldPath: ".config['cluster-slot-migration-max-archived-tasks']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-migration-max-archived-tasks'].hasValue()"
+            - fieldPath: ".config['cluster-slot-migration-sync-buffer-drain-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-migration-sync-buffer-drain-timeout'].hasValue()"
+            - fieldPath: ".config['cluster-slot-migration-write-pause-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-migration-write-pause-timeout'].hasValue()"
+            - fieldPath: ".config['cluster-slot-stats-enabled']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slot-stats-enabled'].hasValue()"
             - fieldPath: ".config['daemonize']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'daemonize'].hasValue()"
@@ -2337,6 +2391,12 @@ spec:
             - fieldPath: ".config['port']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'port'].hasValue()"
+            - fieldPath: ".config['primaryauth']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'primaryauth'].hasValue()"
+            - fieldPath: ".config['primaryuser']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'primaryuser'].hasValue()"
             - fieldPath: ".config['protected-mode']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'protected-mode'].hasValue()"
@@ -2436,6 +2496,12 @@ spec:
             - fieldPath: ".config['tls-auth-clients']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'tls-auth-clients'].hasValue()"
+            - fieldPath: ".config['tls-auth-clients-user']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-auth-clients-user'].hasValue()"
+            - fieldPath: ".config['tls-auto-reload-interval']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-auto-reload-interval'].hasValue()"
             - fieldPath: ".config['tls-ca-cert-dir']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'tls-ca-cert-dir'].hasValue()"
@@ -2496,6 +2562,9 @@ spec:
             - fieldPath: ".config['unixsocket']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'unixsocket'].hasValue()"
+            - fieldPath: ".config['unixsocketgroup']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'unixsocketgroup'].hasValue()"
             - fieldPath: ".config['unixsocketperm']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'unixsocketperm'].hasValue()"
