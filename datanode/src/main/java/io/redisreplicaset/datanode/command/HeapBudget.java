@@ -56,6 +56,15 @@ public final class HeapBudget {
         }
     }
 
+    /// Like [#takeChanges], for a newer command whose result is propagated as Redis 7.0 commands.
+    public void takeResult(long commands, long bytes) {
+        if (ofChanges(commands, bytes) > leftBytes) {
+            throw new ErrorReply(
+                    "OOM the result of this command is too large to replicate at once. Use fewer or smaller keys");
+        }
+        takeChanges(commands, bytes);
+    }
+
     /// Charges the budget for one collected element.
     ///
     /// @throws ErrorReply if earlier elements have exhausted the budget

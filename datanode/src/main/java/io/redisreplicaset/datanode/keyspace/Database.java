@@ -78,6 +78,11 @@ public final class Database {
         return expiring;
     }
 
+    /// Reserves expiry index slots for a command that sets several TTLs. [Keyspace#prepare] covers one per command.
+    public void reserveExpiries(int keys) {
+        expiring.reserve(keys + WriteReservation.MAX_COMMANDS);
+    }
+
     /// The index of hashes that have field TTLs.
     public ExpiryIndex expiringHashes() {
         return expiringHashes;

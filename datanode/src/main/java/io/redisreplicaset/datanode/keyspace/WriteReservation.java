@@ -15,7 +15,7 @@ final class WriteReservation {
     private static final long AHEAD = 4L << 20;
 
     /// The most commands that one reservation can cover. Each may need one slot in the expiry index.
-    private static final int MAX_COMMANDS = (int) (AHEAD / COMMAND_BYTES) + 1;
+    static final int MAX_COMMANDS = (int) (AHEAD / COMMAND_BYTES) + 1;
 
     private final Memory memory;
 

@@ -48,7 +48,10 @@ public final class FunctionEngine {
         Library redis = Library.nameless(machine).add("register_function", this::register);
         RedisLibrary.addLoadTimeApi(redis, log);
         sandbox.guard(redis.table());
-        loadTimeGlobals = Library.nameless(machine).add("redis", redis.table()).table();
+        loadTimeGlobals = Library.nameless(machine)
+                .add("redis", redis.table())
+                .add(RedisLibrary.VALKEY_NAME, redis.table())
+                .table();
         sandbox.guard(loadTimeGlobals);
         globalsMetatable = new LuaTable(machine.meter());
         globalsMetatable.set(INDEX, runtimeGlobals);

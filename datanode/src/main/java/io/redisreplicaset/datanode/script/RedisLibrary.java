@@ -35,6 +35,9 @@ final class RedisLibrary {
     /// Limits the total size of a command's arguments, which must fit in one array.
     private static final int MAX_TEXT_BYTES = Integer.MAX_VALUE / 2;
 
+    /// Valkey's name for the `redis` table.
+    static final String VALKEY_NAME = "server";
+
     private final RespWriter reply;
     private final Library table;
     private @Nullable ScriptHost host;
@@ -57,6 +60,7 @@ final class RedisLibrary {
                 .add("REPL_REPLICA", REPLICATE_TO_REPLICAS)
                 .add("REPL_ALL", REPLICATE_ALL);
         addLoadTimeApi(table, log);
+        machine.globals().set(VALKEY_NAME, table.table());
     }
 
     /// Adds the members of `redis` that are also available while a function library loads.

@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.value;
 
+import java.util.Iterator;
+import java.util.function.Function;
+
 /// The trimming options of XTRIM and XADD: by MAXLEN or by MINID.
 ///
 /// @param max MAXLEN; negative for no length limit
@@ -8,6 +11,13 @@ package io.redisreplicaset.datanode.value;
 /// @param limit the maximum number of entries to remove; 0 for no limit
 public record StreamTrim(long max, StreamId min, boolean isApproximate, long limit) {
     private static final long ANY = -1;
+
+    /// The caller's decision on an entry that [StreamValue#planTrim] offers.
+    public enum Verdict {
+        REMOVE,
+        KEEP,
+        STOP
+    }
 
     public static StreamTrim toLength(long max, boolean isApproximate, long limit) {
         return new StreamTrim(max, StreamId.FIRST, isApproximate, limit);
@@ -38,5 +48,27 @@ public record StreamTrim(long max, StreamId min, boolean isApproximate, long lim
     /// Whether the stream's first entry is kept, given its id and the stream's current length.
     boolean keeps(StreamId id, long length) {
         return isByLength() ? length <= max : !id.isBefore(min);
+    }
+
+    void plan(StreamReader stream, Function<StreamId, Verdict> judge) {
+        StreamEntries entries = stream.entries();
+        Iterator<StreamNode> nodes = stream.nodes();
+        long length = stream.length();
+        boolean continues = true;
+        while (continues && nodes.hasNext()) {
+            StreamNode node = nodes.next();
+            if (limit > 0 && stream.length() - length + node.liveCount() > limit) {
+                return;
+            }
+            // As in Redis, the trim ends in the first node that a plain trim would not remove entirely.
+            continues = takesAll(node, length);
+            for (long left = node.liveCount(); left > 0 && entries.next(); left--) {
+                Verdict verdict = keeps(entries.id(), length) ? Verdict.STOP : judge.apply(entries.id());
+                if (verdict == Verdict.STOP) {
+                    return;
+                }
+                length -= verdict == Verdict.REMOVE ? 1 : 0;
+            }
+        }
     }
 }

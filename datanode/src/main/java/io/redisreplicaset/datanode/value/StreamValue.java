@@ -2,6 +2,9 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A Redis stream: entries in id order, and consumer groups. Unlike other types, its key remains when it is empty.
@@ -131,6 +134,12 @@ public final class StreamValue extends CollectionValue {
         return gone;
     }
 
+    /// Offers `judge` the entries that a trim may remove, oldest first, and changes nothing. A kept entry still
+    /// counts towards MAXLEN.
+    public void planTrim(StreamTrim how, Function<StreamId, StreamTrim.Verdict> judge) {
+        how.plan(reader(), judge);
+    }
+
     private void shortened(long gone, boolean hasOtherFirst) {
         long at = at();
         memory.willWrite(at, StreamReader.SIZE);
@@ -168,6 +177,12 @@ public final class StreamValue extends CollectionValue {
     public @Nullable ConsumerGroup group(byte[] name) {
         int found = GroupReader.NAMED.find(memory, groups(), name);
         return found == 0 ? null : new ConsumerGroup(memory, found);
+    }
+
+    public List<ConsumerGroup> allGroups() {
+        List<ConsumerGroup> all = new ArrayList<>();
+        reader().groups().forEachRemaining(group -> all.add(new ConsumerGroup(memory, group.record)));
+        return all;
     }
 
     /// Adds a consumer group. The name must not exist yet.

@@ -41,7 +41,12 @@ final class PropagationTest {
 
     @TestFactory
     Stream<DynamicTest> commands_are_propagated_as_in_redis() {
-        return Stream.of("propagation", "propagation-of-elements", "propagation-of-expiry", "propagation-of-streams")
+        return Stream.of(
+                        "propagation",
+                        "propagation-of-elements",
+                        "propagation-of-expiry",
+                        "propagation-of-streams",
+                        "propagation-since-7.0")
                 .flatMap(file -> Transcript.read(file).stream())
                 .map(section -> DynamicTest.dynamicTest(section.heading(), () -> play(section)));
     }

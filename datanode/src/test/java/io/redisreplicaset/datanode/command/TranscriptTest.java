@@ -58,6 +58,7 @@ final class TranscriptTest {
             "server",
             "shard-pubsub",
             "sets",
+            "since-7.0",
             "sort",
             "sortedsets",
             "stream-groups",

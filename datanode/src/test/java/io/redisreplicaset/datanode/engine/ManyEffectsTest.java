@@ -135,4 +135,27 @@ final class ManyEffectsTest {
 
         assertPropagationIsBoundedAndComplete();
     }
+
+    @Test
+    void a_result_that_is_too_large_to_propagate_is_not_stored() {
+        client.send("SETBIT b 8000000 1");
+        given(600, i -> "SADD s " + i + LONG);
+
+        assertThat(client.send("ZUNIONSTORE d 1 s AGGREGATE COUNT")).startsWith("-OOM the result");
+        assertThat(client.send("BITOP ONE d b")).startsWith("-OOM the result");
+        assertThat(client.send("MSETEX 3000" + " d 1".repeat(3000))).startsWith("-OOM the result");
+        assertThat(client.send("EXISTS d")).isEqualTo(":0");
+    }
+
+    @Test
+    void a_trim_with_delref_stops_at_the_propagation_limit() {
+        givenStream();
+        given(10, i -> "XGROUP CREATE x g" + i + " 0");
+        given(10, i -> "XREADGROUP GROUP g" + i + " c STREAMS x >");
+
+        client.send("XTRIM x MAXLEN 0 DELREF");
+
+        assertThat(client.send("XLEN x")).isNotIn(":0", ":600");
+        assertPropagationIsBoundedAndComplete();
+    }
 }

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command.spec;
 import java.util.List;
 
 /// A command's documentation for COMMAND INFO, COMMAND DOCS and HELP. Absent texts are empty. The metadata matches
-/// redis-server 7.0.15, Redis 8.0 for newer commands, and Valkey 9.1 for DELIFEQ.
+/// redis-server 7.0.15, Redis 8 for newer commands, and Valkey 9.1 for those that Redis lacks.
 ///
 /// @param syntax the arguments, parsed on demand by [Argument#parse]
 /// @param hints command tips for clients and proxies

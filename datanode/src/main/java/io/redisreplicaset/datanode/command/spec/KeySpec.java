@@ -40,14 +40,20 @@ public sealed interface KeySpec {
     }
 
     /// Keys that follow a `numkeys` argument. If that exceeds the remaining arguments, no keys are found.
-    record Counted(int countAt, KeyUse use) implements KeySpec {
+    ///
+    /// @param step the number of arguments per key
+    record Counted(int countAt, int step, KeyUse use) implements KeySpec {
+        public Counted(int countAt, KeyUse use) {
+            this(countAt, 1, use);
+        }
+
         @Override
         public void find(Request request, IntConsumer found) {
             if (countAt < request.count() && request.isLong(countAt)) {
                 long keys = request.asLong(countAt);
-                boolean areThere = keys < request.count() - countAt;
-                for (int i = countAt + 1; areThere && i <= countAt + keys; i++) {
-                    found.accept(i);
+                boolean areThere = keys <= (request.count() - countAt - 1) / step;
+                for (int i = 0; areThere && i < keys; i++) {
+                    found.accept(countAt + 1 + i * step);
                 }
             }
         }

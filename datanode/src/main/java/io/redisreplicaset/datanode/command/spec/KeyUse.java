@@ -16,6 +16,7 @@ public enum KeyUse {
     READS_AND_REMOVES("RW", "access", "delete"),
     ADDS("RW", "insert"),
     UPDATES("RW", "update"),
+    UPDATES_AND_REMOVES("RW", "update", "delete"),
     /// Removes parts of the value.
     REMOVES("RW", "delete"),
     /// Writes a value only if the key does not exist.

@@ -49,7 +49,9 @@ public final class RandomWrites {
             XGROUP SETID @stream @group 0; XGROUP CREATECONSUMER @stream @group @consumer
             XGROUP DELCONSUMER @stream @group @consumer; XREADGROUP GROUP @group @consumer STREAMS @stream >
             XACK @stream @group ... $id; XCLAIM @stream @group @consumer 0 ... $id
-            XAUTOCLAIM @stream @group @consumer 0 0
+            XAUTOCLAIM @stream @group @consumer 0 0; XDELEX @stream DELREF IDS 2 $id $id
+            XACKDEL @stream @group ACKED IDS 2 $id $id; XTRIM @stream MAXLEN 200 ACKED
+            MSETEX 2 @string $value @string $value PX $millis; DELEX @number IFNE 1
             PEXPIRE $any $millis; PERSIST $any; COPY $any @other REPLACE; MOVE $any $database; SELECT $database
             EXPIREAT $any 4000000000; PEXPIREAT $any 4000000000000; EVAL redis.call('incr',KEYS[1]) 1 @number
             """);

@@ -31,8 +31,8 @@ final class KeySpecReplies {
             return new Step("range", "", List.of("lastkey", "keystep", "limit"), List.of(last, step, share));
         }
 
-        static Step counted() {
-            return new Step("keynum", "", List.of("keynumidx", "firstkey", "keystep"), List.of(0, 1, 1));
+        static Step counted(int step) {
+            return new Step("keynum", "", List.of("keynumidx", "firstkey", "keystep"), List.of(0, 1, step));
         }
     }
 
@@ -65,7 +65,7 @@ final class KeySpecReplies {
         return switch (spec) {
             case KeySpec.Range(int first, int last, int step, KeyUse _) ->
                 one(spec, Step.index(first), Step.range(last < 0 ? last : last - first, step, 0));
-            case KeySpec.Counted counted -> one(spec, Step.index(counted.countAt()), Step.counted());
+            case KeySpec.Counted counted -> one(spec, Step.index(counted.countAt()), Step.counted(counted.step()));
             case KeySpec.HalfAfterOption half ->
                 one(spec, Step.behind(half.word(), half.reportedFrom()), Step.range(-1, 1, 2));
             case KeySpec.AfterOption after -> one(spec, Step.behind(after.word(), after.from()), Step.range(0, 1, 0));

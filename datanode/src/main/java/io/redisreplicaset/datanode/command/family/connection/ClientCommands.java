@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.family.connection;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FOR_TEST_SCRIPTS;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
@@ -78,12 +79,14 @@ final class ClientCommands {
                                         "kill",
                                         -3,
                                         "2.4.0",
-                                        "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR, USER, SKIPME.")
+                                        "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR,"
+                                                + " USER, SKIPME, MAXAGE.")
                                 .arguments("""
                                 filter('ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
                                     [TYPE=normal_master_slave_pubsub(normal=normal:token|master=master:token@3.2.0|
                                     slave=slave:token|replica=replica:token@5.0.0|pubsub=pubsub:token)@2.8.12]|
-                                    [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no'])...)
+                                    [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no']|
+                                        [MAXAGE=maxage:integer@7.4.0])...)
                                 """)
                                 .help("<ip:port>", "Closes the connection from an address.")
                                 .help("<option> <value> [<option> <value> [...]]")
@@ -182,6 +185,17 @@ final class ClientCommands {
                                 .help("(ON|OFF)")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noTouch)
+                .sub(
+                        named(
+                                        "capa",
+                                        -3,
+                                        "8.0.0",
+                                        "Accepts the capabilities that a Valkey client announces, and uses none.")
+                                .arguments("capability...")
+                                .help("<capability> [...]")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, ALLOW_BUSY, RUNS_WHILE_PAUSED),
+                        in -> in.reply().ok())
                 .sub(HelpText.since("5.0.0").flags(RUNS_WHILE_PAUSED), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
@@ -300,6 +314,14 @@ final class ClientCommands {
             case "id" -> {
                 long id = in.whole(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
                 yield client -> client.id() == id;
+            }
+            case "maxage" -> {
+                long seconds = in.whole(
+                        index + 1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR maxage is not an integer or out of range");
+                if (seconds <= 0) {
+                    throw new ErrorReply("ERR maxage should be greater than 0");
+                }
+                yield client -> (in.nowMillis() - client.createdMillis()) / 1000 >= seconds;
             }
             case "type" -> ofType(value);
             case "addr" -> client -> client.connection().remoteAddress().equals(value);

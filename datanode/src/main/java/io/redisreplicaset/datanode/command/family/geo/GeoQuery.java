@@ -3,6 +3,8 @@ package io.redisreplicaset.datanode.command.family.geo;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.value.SortedSetValue;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The options of a geo search. Parsed left to right, so that a request with several errors gets the same one as in
@@ -42,6 +44,7 @@ final class GeoQuery {
     private boolean isCircle;
     private double width;
     private double height;
+    private @Nullable GeoPolygon polygon;
     LengthUnit unit = LengthUnit.M;
 
     boolean showsDistance;
@@ -124,6 +127,20 @@ final class GeoQuery {
         isBox = true;
     }
 
+    /// @return the number of vertices
+    private int polygon(int countAt) {
+        long given = in.whole(countAt, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid number of vertices");
+        if (given < 3 || given > (in.count() - countAt - 1) / 2) {
+            throw new ErrorReply("ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
+        }
+        List<GeoPoint> vertices = new ArrayList<>();
+        for (int i = 0; i < given; i++) {
+            vertices.add(GeoCommands.point(in, countAt + 1 + 2 * i));
+        }
+        polygon = GeoPolygon.of(vertices);
+        return vertices.size();
+    }
+
     private void parseOptions(int first) {
         for (int i = first; i < in.count(); i++) {
             int remaining = in.count() - i - 1;
@@ -183,6 +200,9 @@ final class GeoQuery {
             box(index + 1);
             return 4;
         }
+        if (in.is(index, "bypolygon") && remaining >= 2) {
+            return 2 + 2 * polygon(index + 1);
+        }
         if (in.is(index, "storedist") && kind == Kind.BY_OPTIONS_TO_KEY) {
             storesDistance = true;
             return 1;
@@ -191,14 +211,17 @@ final class GeoQuery {
     }
 
     private void check() {
+        if (polygon != null && (hasCentre || isByMember || isCircle || isBox)) {
+            throw ErrorReply.syntax();
+        }
         if (storeAt > 0 && (showsDistance || showsScore || showsPoint)) {
             throw new ErrorReply("ERR " + (kind.isByOptions() ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                     + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
-        if (kind.isByOptions() && !hasCentre && !isByMember) {
+        if (kind.isByOptions() && polygon == null && !hasCentre && !isByMember) {
             throw new ErrorReply("ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + in.text(0));
         }
-        if (kind.isByOptions() && !isCircle && !isBox) {
+        if (kind.isByOptions() && polygon == null && !isCircle && !isBox) {
             throw new ErrorReply("ERR exactly one of BYRADIUS and BYBOX can be specified for " + in.text(0));
         }
         if (takesAny && count == 0) {
@@ -210,10 +233,17 @@ final class GeoQuery {
     @Nullable
     GeoShape shape() {
         if (centre == null) {
-            return null;
+            return polygon;
         }
         return isBox
                 ? new GeoShape.Box(centre, width * unit.metres, height * unit.metres)
                 : new GeoShape.Circle(centre, width * unit.metres);
+    }
+
+    /// Counts the test of one member against the command's time limit. Only a polygon makes that test slow.
+    void spendOnMember() {
+        if (polygon != null) {
+            in.spend(polygon.vertices().size());
+        }
     }
 }

@@ -65,6 +65,7 @@ final class GeoSearch {
 
     private void consider(byte[] member, double score) {
         if (found.size() < max) {
+            query.spendOnMember();
             GeoPoint point = GeoCell.ofScore(score).centre();
             double distance = shape.distanceTo(point);
             if (!Double.isNaN(distance)) {

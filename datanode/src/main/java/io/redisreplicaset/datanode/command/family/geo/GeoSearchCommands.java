@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.ResultPropagation;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
@@ -158,7 +159,11 @@ final class GeoSearchCommands {
             throw refused;
         }
         String command = in.spec().name().startsWith("geosearch") ? "geosearchstore" : "georadiusstore";
-        in.store(query.storeAt, result, KeyspaceEvents.SORTED_SET, command);
+        if (query.shape() instanceof GeoPolygon) {
+            ResultPropagation.store(in, query.storeAt, result, command);
+        } else {
+            in.store(query.storeAt, result, KeyspaceEvents.SORTED_SET, command);
+        }
         in.reply().integer(found.size());
     }
 

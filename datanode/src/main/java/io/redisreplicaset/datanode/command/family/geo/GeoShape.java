@@ -3,16 +3,14 @@ package io.redisreplicaset.datanode.command.family.geo;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The area of a geo search: a circle or a box around a point. Lengths are in metres.
-sealed interface GeoShape {
+/// The area of a geo search: a circle, a box or a polygon. Lengths are in metres.
+sealed interface GeoShape permits GeoShape.Circle, GeoShape.Box, GeoPolygon {
     /// Half the width of the Web Mercator world map, which is half the length of the equator.
     double MAP_METRES = 20037726.37;
 
     GeoPoint centre();
 
-    double halfWidth();
-
-    double halfHeight();
+    Edges edges();
 
     /// The distance from the centre to the farthest point of the shape.
     double reach();
@@ -22,13 +20,8 @@ sealed interface GeoShape {
 
     record Circle(GeoPoint centre, double radius) implements GeoShape {
         @Override
-        public double halfWidth() {
-            return radius;
-        }
-
-        @Override
-        public double halfHeight() {
-            return radius;
+        public Edges edges() {
+            return Edges.around(centre, radius, radius);
         }
 
         @Override
@@ -45,12 +38,15 @@ sealed interface GeoShape {
 
     record Box(GeoPoint centre, double width, double height) implements GeoShape {
         @Override
-        public double halfWidth() {
+        public Edges edges() {
+            return Edges.around(centre, halfWidth(), halfHeight());
+        }
+
+        private double halfWidth() {
             return width / 2;
         }
 
-        @Override
-        public double halfHeight() {
+        private double halfHeight() {
             return height / 2;
         }
 
@@ -74,7 +70,7 @@ sealed interface GeoShape {
     /// The cells that cover the shape: the centre cell and those of its eight neighbours that overlap the shape. Their
     /// order determines the order of unsorted results.
     default List<GeoCell> cells() {
-        Edges edges = Edges.of(this);
+        Edges edges = edges();
         GeoCell middle = GeoCell.of(centre(), steps());
         if (middle.steps() > 1 && !edges.areWithinNeighboursOf(middle)) {
             middle = GeoCell.of(centre(), middle.steps() - 1);
@@ -122,13 +118,12 @@ sealed interface GeoShape {
 
     /// A shape's bounding box, in degrees.
     record Edges(double west, double south, double east, double north) {
-        static Edges of(GeoShape shape) {
-            GeoPoint centre = shape.centre();
-            double up = GeoPoint.degrees(shape.halfHeight() / GeoPoint.EARTH_RADIUS_METRES);
+        static Edges around(GeoPoint centre, double halfWidth, double halfHeight) {
+            double up = GeoPoint.degrees(halfHeight / GeoPoint.EARTH_RADIUS_METRES);
             // Compute the width in degrees at the edge nearer to the pole, where a degree of longitude is shortest.
             double narrowest = centre.latitude() + (centre.latitude() < 0 ? -up : up);
             double aside = GeoPoint.degrees(
-                    shape.halfWidth() / GeoPoint.EARTH_RADIUS_METRES / StrictMath.cos(GeoPoint.radians(narrowest)));
+                    halfWidth / GeoPoint.EARTH_RADIUS_METRES / StrictMath.cos(GeoPoint.radians(narrowest)));
             return new Edges(
                     centre.longitude() - aside,
                     centre.latitude() - up,

@@ -8,6 +8,7 @@
 /// | `GeoQuery` | parses the search options |
 /// | [GeoCommands], `GeoSearchCommands` | the commands |
 /// | `LengthUnit` | metres, kilometres, miles and feet |
+/// | `GeoPolygon` | the area of BYPOLYGON |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.geo;
 

@@ -129,7 +129,7 @@ public final class HashCommands {
                 .key(KeyUse.READS)
                 .runs(in -> all(in, true, true)));
         table.add(define(CommandGroup.HASH, "hscan", -3, "2.8.0", "Returns the next batch of hash fields for a cursor.")
-                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
+                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [NOVALUES@7.4.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY)

@@ -56,10 +56,11 @@ public final class ElementScan {
                 met[0]++;
                 if (options.matches(in, element)) {
                     reply.bulk(element);
-                    for (byte[] more : shownAfter) {
-                        reply.bulk(more);
+                    shown[0]++;
+                    for (int i = 0; options.showsValues() && i < shownAfter.length; i++) {
+                        reply.bulk(shownAfter[i]);
+                        shown[0]++;
                     }
-                    shown[0] += 1 + shownAfter.length;
                 }
             });
         } while (cursor != 0 && --stepsLeft > 0 && met[0] < options.count() && reply.length() - mark < MAX_REPLY_BYTES);

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.family.shared;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// @param count the approximate number of elements per call
 /// @param pattern the MATCH pattern; null for all
 /// @param type the TYPE filter; null for all
+/// @param showsValues false with HSCAN's NOVALUES
 public record ScanOptions(
         long cursor,
         long count,
         @Nullable KeyBytes pattern,
-        @Nullable String type) {
+        @Nullable String type,
+        boolean showsValues) {
     /// One scan call takes at most COUNT times this many cursor steps, even if they find nothing.
     public static final int STEPS_FOR_EACH = 10;
 
@@ -29,25 +32,27 @@ public record ScanOptions(
         long count = DEFAULT_COUNT;
         KeyBytes pattern = null;
         String type = null;
-        for (int i = cursorAt + 1; i < in.count(); i += 2) {
-            if (i + 1 == in.count()) {
+        boolean showsValues = true;
+        for (int i = cursorAt + 1; i < in.count(); i++) {
+            if (in.is(i, "novalues") && in.spec().group() == CommandGroup.HASH) {
+                showsValues = false;
+            } else if (i + 1 == in.count()) {
                 throw ErrorReply.syntax();
-            }
-            if (in.is(i, "count")) {
-                count = in.whole(i + 1);
+            } else if (in.is(i, "count")) {
+                count = in.whole(++i);
                 if (count < 1) {
                     throw ErrorReply.syntax();
                 }
             } else if (in.is(i, "match")) {
-                pattern = new KeyBytes(in.bytes(i + 1));
+                pattern = new KeyBytes(in.bytes(++i));
             } else if (knowsTypes && in.is(i, "type")) {
-                type = Ascii.lowerCase(in.text(i + 1));
+                type = Ascii.lowerCase(in.text(++i));
             } else {
                 throw ErrorReply.syntax();
             }
         }
         // Cap COUNT: no table holds more, and the step limit would overflow.
-        return new ScanOptions(cursor, Math.min(count, Integer.MAX_VALUE), pattern, type);
+        return new ScanOptions(cursor, Math.min(count, Integer.MAX_VALUE), pattern, type, showsValues);
     }
 
     static long cursor(String text) {

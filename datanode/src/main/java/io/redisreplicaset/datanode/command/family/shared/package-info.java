@@ -6,6 +6,7 @@
 /// | [RandomElements], [ElementRemoval], [ElementScan] | random elements; HDEL, SREM and ZREM; HSCAN, SSCAN and ZSCAN |
 /// | [DiffOperands] | the sets that SDIFF and ZDIFF subtract |
 /// | [ExpireTime], [ScanOptions] | TTL and expiry arguments; options of the SCAN commands |
+/// | [ResultPropagation] | propagates a stored sorted set instead of its command |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.shared;
 

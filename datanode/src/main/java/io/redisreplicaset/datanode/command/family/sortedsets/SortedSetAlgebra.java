@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.DiffOperands;
+import io.redisreplicaset.datanode.command.family.shared.ResultPropagation;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -42,7 +43,9 @@ final class SortedSetAlgebra {
     }
 
     /// An input set and its weight; `value` is null for a missing key.
-    private record Source(@Nullable CollectionValue value, double weight) {
+    ///
+    /// @param isCounted AGGREGATE COUNT: every score is taken as 1
+    private record Source(@Nullable CollectionValue value, double weight, boolean isCounted) {
         long size() {
             return value == null ? 0 : value.size();
         }
@@ -58,7 +61,7 @@ final class SortedSetAlgebra {
         }
 
         double weighted(double score) {
-            double product = score * weight;
+            double product = isCounted ? weight : score * weight;
             return Double.isNaN(product) ? 0 : product;
         }
 
@@ -88,8 +91,8 @@ final class SortedSetAlgebra {
                         "6.2.0",
                         "Returns the members that are in any of the sorted sets.")
                 .arguments("""
-                        numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
-                        [WITHSCORES]
+                        numkeys:integer key... [WEIGHTS=weight:integer...]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX|COUNT@8.8.0)] [WITHSCORES]
                         """)
                 .complexity("O(M*log(M))")
                 .flags(READONLY)
@@ -98,7 +101,7 @@ final class SortedSetAlgebra {
         table.add(define(CommandGroup.SORTED_SET, "zunionstore", -4, "2.0.0", "Stores the result of ZUNION in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
-                        [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX|COUNT@8.8.0)]
                         """)
                 .complexity("O(M log(M))")
                 .flags(WRITE, DENYOOM)
@@ -112,8 +115,8 @@ final class SortedSetAlgebra {
                         "6.2.0",
                         "Returns the members that are in all of the sorted sets.")
                 .arguments("""
-                        numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
-                        [WITHSCORES]
+                        numkeys:integer key... [WEIGHTS=weight:integer...]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX|COUNT@8.8.0)] [WITHSCORES]
                         """)
                 .complexity("O(M*log(M))")
                 .flags(READONLY)
@@ -122,7 +125,7 @@ final class SortedSetAlgebra {
         table.add(define(CommandGroup.SORTED_SET, "zinterstore", -4, "2.0.0", "Stores the result of ZINTER in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
-                        [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX|COUNT@8.8.0)]
                         """)
                 .complexity("O(M*log(M))")
                 .flags(WRITE, DENYOOM)
@@ -200,6 +203,8 @@ final class SortedSetAlgebra {
         Arrays.fill(weights, 1);
         DoubleBinaryOperator aggregate = SortedSetAlgebra::sum;
         boolean showsScores = false;
+        boolean isCounted = false;
+
         for (int i = countAt + keys + 1; i < in.count(); i++) {
             if (operation != Operation.DIFF && in.is(i, "weights") && i + keys < in.count()) {
                 for (int key = 0; key < keys; key++) {
@@ -210,6 +215,7 @@ final class SortedSetAlgebra {
                 }
             } else if (operation != Operation.DIFF && in.is(i, "aggregate") && i + 1 < in.count()) {
                 aggregate = aggregate(in, ++i);
+                isCounted = in.is(i, "count");
             } else if (!isStored && in.is(i, "withscores")) {
                 showsScores = true;
             } else {
@@ -218,14 +224,14 @@ final class SortedSetAlgebra {
         }
         List<Source> sources = new ArrayList<>();
         for (int key = 0; key < keys; key++) {
-            sources.add(new Source(values.get(key), weights[key]));
+            sources.add(new Source(values.get(key), weights[key], isCounted));
         }
         return new Options(aggregate, showsScores, sources);
     }
 
     private static DoubleBinaryOperator aggregate(Invocation in, int index) {
         return switch (Ascii.lowerCase(in.text(index))) {
-            case "sum" -> SortedSetAlgebra::sum;
+            case "sum", "count" -> SortedSetAlgebra::sum;
             // Not Math.min: when the scores are 0 and -0, the earlier one must win, but Math.min always returns -0.
             case "min" -> (before, next) -> next < before ? next : before;
             case "max" -> (before, next) -> next > before ? next : before;
@@ -328,7 +334,11 @@ final class SortedSetAlgebra {
         Options options = parse(in, 2, operation, true);
         SortedSetValue result = result(in, operation, options);
         long size = result.size();
-        in.store(1, result, KeyspaceEvents.SORTED_SET, in.spec().name());
+        if (options.sources.getFirst().isCounted()) {
+            ResultPropagation.store(in, 1, result, in.spec().name());
+        } else {
+            in.store(1, result, KeyspaceEvents.SORTED_SET, in.spec().name());
+        }
         in.reply().integer(size);
     }
 
@@ -345,7 +355,7 @@ final class SortedSetAlgebra {
         HeapBudget budget = new HeapBudget(in);
         for (int i = 2; i < 2 + keys; i++) {
             budget.take(in.bytes(i));
-            sources.add(new Source(source(in, i), 1));
+            sources.add(new Source(source(in, i), 1, false));
         }
         Options options = new Options(SortedSetAlgebra::sum, false, sources);
         in.reply().integer(intersect(in, options, limit == 0 ? Long.MAX_VALUE : limit, (_, _) -> {}));

@@ -66,10 +66,10 @@ public final class SortedSetCommands {
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zrank",
-                        3,
+                        -3,
                         "2.0.0",
                         "Returns a member's rank, counted from the lowest score.")
-                .arguments("key member")
+                .arguments("key member [WITHSCORE@7.2.0]")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
@@ -78,10 +78,10 @@ public final class SortedSetCommands {
         table.add(define(
                         CommandGroup.SORTED_SET,
                         "zrevrank",
-                        3,
+                        -3,
                         "2.0.0",
                         "Returns a member's rank, counted from the highest score.")
-                .arguments("key member")
+                .arguments("key member [WITHSCORE@7.2.0]")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
@@ -145,13 +145,28 @@ public final class SortedSetCommands {
     }
 
     private static void rank(Invocation in, boolean fromEnd) {
+        boolean showsScore = in.count() == 4 && in.is(3, "withscore");
+        if (in.count() > 3 && !showsScore) {
+            throw ErrorReply.wrongArity(in.spec().name());
+        }
         SortedSetValue set = in.sortedSet(in.lookupRead(1));
         Request request = in.request();
         long rank = set == null ? -1 : set.rank(request.buffer(), request.offset(2), request.length(2));
         if (set == null || rank < 0) {
-            in.reply().nil();
+            if (showsScore) {
+                in.reply().nilArray();
+            } else {
+                in.reply().nil();
+            }
+            return;
+        }
+        long position = fromEnd ? set.size() - 1 - rank : rank;
+        if (showsScore) {
+            in.reply().array(2);
+            in.reply().integer(position);
+            replyScore(in, set, 2);
         } else {
-            in.reply().integer(fromEnd ? set.size() - 1 - rank : rank);
+            in.reply().integer(position);
         }
     }
 

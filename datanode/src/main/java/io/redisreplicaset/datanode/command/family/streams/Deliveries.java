@@ -24,8 +24,9 @@ final class Deliveries {
     /// The entries of one stream that were written to the reply.
     ///
     /// @param after the ID after which the consumer rereads its pending entries; null for new entries (`>`)
+    /// @param claimed the idle entries that precede the new ones, with CLAIM
     private record Written(
-            ConsumerGroupChanges work, @Nullable StreamId after, long entries) {}
+            ConsumerGroupChanges work, @Nullable StreamId after, List<PendingEntry> claimed, long entries) {}
 
     private final Invocation in;
     private final ReadOptions options;
@@ -56,16 +57,23 @@ final class Deliveries {
 
     // ------------------------------------------------------------------ writing the reply
 
-    /// Writes as many of the group's undelivered entries as fit in the reply. The next request gets the rest.
-    void writeNew(ConsumerGroupChanges work, long max) {
+    /// Writes the idle entries and then undelivered ones, as many as fit. The next request gets the rest.
+    void writeNew(ConsumerGroupChanges work, List<PendingEntry> idle, long max) {
         RespWriter reply = in.reply();
         int mark = reply.length();
         int end = mark;
         int count = 0;
         StreamEntries entries = unread(work);
         try {
-            while (count < max && entries.next()) {
-                EntryReply.entry(reply, entries);
+            boolean mayHaveNew = !work.group.lastId().equals(StreamId.LAST);
+            while (count < max && (count < idle.size() || (mayHaveNew && entries.next()))) {
+                if (count < idle.size()) {
+                    writeIdle(work, idle.get(count));
+                } else if (options.claims()) {
+                    EntryReply.claimed(reply, entries, 0, 0);
+                } else {
+                    EntryReply.entry(reply, entries);
+                }
                 reply.reserve(FRAME_BYTES);
                 end = reply.length();
                 count++;
@@ -78,10 +86,24 @@ final class Deliveries {
         }
         reply.insertArrayHeader(mark, count);
         newEntries += count;
-        if (!options.needsNoAcknowledgement()) {
+        if (assignsEntries()) {
             budget.takeChanges(count, count * propagatedSize(work));
         }
-        add(new Written(work, null, count));
+        int claimed = Math.min(count, idle.size());
+        add(new Written(work, null, idle.subList(0, claimed), count - claimed));
+    }
+
+    private void writeIdle(ConsumerGroupChanges work, PendingEntry idle) {
+        StreamEntries entry = work.stream.entries(idle.id(), idle.id(), false);
+        if (!entry.next()) {
+            throw new IllegalStateException("the idle entry " + idle.id() + " is not in its stream");
+        }
+        EntryReply.claimed(in.reply(), entry, IdleEntries.idleMillis(idle, in.nowMillis()), idle.deliveries());
+    }
+
+    /// Whether entries become pending for the consumer. NOACK does not apply to claimed ones.
+    private boolean assignsEntries() {
+        return !options.needsNoAcknowledgement() || options.claims();
     }
 
     /// Writes the consumer's pending entries, including those since deleted from the stream.
@@ -104,7 +126,7 @@ final class Deliveries {
             entry = pendingAfter(work, consumer, id);
         }
         reply.insertArrayHeader(mark, count);
-        add(new Written(work, after, count));
+        add(new Written(work, after, List.of(), count));
     }
 
     private void add(Written entries) {
@@ -129,7 +151,7 @@ final class Deliveries {
 
     /// Whether there is memory for this many more pending entries, in addition to those already in the reply.
     boolean hasMemoryFor(ConsumerGroupChanges work, long entries) {
-        return options.needsNoAcknowledgement() || work.group.reservePending(newEntries + entries);
+        return !assignsEntries() || work.group.reservePending(newEntries + entries);
     }
 
     /// How many more entries XREADGROUP may deliver now. Each is propagated as an XCLAIM, which uses heap budget.
@@ -138,7 +160,7 @@ final class Deliveries {
     /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if none fit and the reply is still empty, which
     ///     the client would take to mean "no entries"
     long maxEntries(ConsumerGroupChanges work) {
-        long max = options.needsNoAcknowledgement() ? Long.MAX_VALUE : budget.commandsOf(propagatedSize(work));
+        long max = assignsEntries() ? budget.commandsOf(propagatedSize(work)) : Long.MAX_VALUE;
         if (max == 0 && streams == 0) {
             throw HeapBudget.tooManyChanges();
         }
@@ -154,6 +176,9 @@ final class Deliveries {
         for (Written entries : written) {
             ConsumerGroupChanges work = entries.work;
             ConsumerReader consumer = work.consumer(consumerName(), options.needsNoAcknowledgement());
+            for (PendingEntry idle : entries.claimed) {
+                work.propagateClaim(work.group.assign(idle.id(), consumer, in.nowMillis(), idle.deliveries() + 1));
+            }
             if (entries.after == null) {
                 commitNew(work, consumer, entries.entries);
             } else {
@@ -173,8 +198,8 @@ final class Deliveries {
                 work.propagateClaim(work.group.assign(entries.id(), consumer, in.nowMillis(), 1));
             }
         }
-        if (options.needsNoAcknowledgement()) {
-            work.propagateLastId();
+        if (count > 0) {
+            work.propagateLastId(); // XCLAIM carries the last ID, but not the entries-read counter
         }
     }
 

@@ -16,6 +16,18 @@ final class EntryReply {
     /// Writes the iterator's current entry.
     static void entry(RespWriter reply, StreamEntries entry) {
         reply.array(2);
+        idAndFields(reply, entry);
+    }
+
+    /// Writes the iterator's current entry for XREADGROUP with CLAIM.
+    static void claimed(RespWriter reply, StreamEntries entry, long idleMillis, long deliveries) {
+        reply.array(4);
+        idAndFields(reply, entry);
+        reply.integer(idleMillis);
+        reply.integer(deliveries);
+    }
+
+    private static void idAndFields(RespWriter reply, StreamEntries entry) {
         id(reply, entry.id());
         reply.array(2 * entry.fields());
         entry.forEachField((field, value) -> {

@@ -12,11 +12,15 @@ final class ReadOptions {
     /// The timeout cap: effectively forever, but without overflow when added to the current time.
     private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
+    /// Keeps a consumer with a very short CLAIM time from polling in a busy loop.
+    private static final long MIN_CLAIM_WAIT_MILLIS = 100;
+
     private final Invocation in;
     private final boolean isOfGroup;
     private boolean blocks;
     private long timeoutNanos;
     private long max;
+    private long minIdleMillis = -1;
     private boolean needsNoAcknowledgement;
 
     /// The argument index of the group name, which the consumer name follows.
@@ -70,6 +74,13 @@ final class ReadOptions {
             groupAt = at + 1;
             return at + 3;
         }
+        if (more >= 1 && in.is(at, "claim")) {
+            requireGroup("CLAIM");
+            minIdleMillis = in.whole(
+                    at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR min-idle-time is not an integer or out of range");
+            StreamCommands.require(minIdleMillis >= 0, "min-idle-time must be a positive integer");
+            return at + 2;
+        }
         if (in.is(at, "noack")) {
             requireGroup("NOACK");
             needsNoAcknowledgement = true;
@@ -81,6 +92,21 @@ final class ReadOptions {
     private void requireGroup(String option) {
         StreamCommands.require(
                 isOfGroup, "The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
+    }
+
+    boolean claims() {
+        return minIdleMillis >= 0;
+    }
+
+    long minIdleMillis() {
+        return minIdleMillis;
+    }
+
+    /// Shortens the BLOCK timeout. Only a change to a key wakes a blocked client, so a read with CLAIM times out when
+    /// an entry can have become idle, and the consumer's next request claims it.
+    void blockAtMost(long millis) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(MIN_CLAIM_WAIT_MILLIS, millis));
+        timeoutNanos = Math.min(nanos, timeoutNanos == 0 ? MAX_NANOS : timeoutNanos);
     }
 
     boolean blocks() {
@@ -122,6 +148,6 @@ final class ReadOptions {
     /// arguments. As in Redis, XREADGROUP's keys count as read-only.
     static KeySpec keySpec(int reportedFrom) {
         return new KeySpec.HalfAfterOption(
-                "streams", reportedFrom, Map.of("block", 1, "count", 1, "group", 2), KeyUse.READS);
+                "streams", reportedFrom, Map.of("block", 1, "count", 1, "group", 2, "claim", 1), KeyUse.READS);
     }
 }

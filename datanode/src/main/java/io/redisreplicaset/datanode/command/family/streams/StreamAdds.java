@@ -29,7 +29,7 @@ final class StreamAdds {
     static void register(CommandTable table) {
         table.add(define(CommandGroup.STREAM, "xadd", -5, "5.0.0", "Adds an entry to a stream.")
                 .arguments("""
-                        key [NOMKSTREAM@6.2.0]
+                        key [NOMKSTREAM@6.2.0] [condition(KEEPREF|DELREF|ACKED)@8.2.0]
                         [trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
                             threshold [LIMIT=count:integer@6.2.0])]
                         id_or_auto('*'=auto_id:token|'ID') field_value(field value)...
@@ -43,7 +43,7 @@ final class StreamAdds {
                 .arguments("""
                         key
                         trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
-                            threshold [LIMIT=count:integer@6.2.0])
+                            threshold [LIMIT=count:integer@6.2.0]) [condition(KEEPREF|DELREF|ACKED)@8.2.0]
                         """)
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
@@ -78,12 +78,18 @@ final class StreamAdds {
         in.touched(1);
         in.event(KeyspaceEvents.STREAM, "xadd", 1);
         in.changed();
+        byte[] name = Ids.bytes(id);
         StreamTrim trim = options.trim();
+        if (trim != null && options.policy() != ReferencePolicy.KEEPREF) {
+            in.propagateInstead(options.toPlainAdd(name));
+            trimWithPolicy(in, stream, trim, options.policy());
+            in.reply().bulk(name);
+            return;
+        }
         if (trim != null && stream.trim(trim) > 0) {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
         }
-        byte[] name = Ids.bytes(id);
-        if (options.generatesId() || options.isApproximate()) {
+        if (options.generatesId() || options.needsRewrite()) {
             in.propagateInstead(options.toDeterministicCommand(options.generatesId() ? name : null, stream));
         }
         in.reply().bulk(name);
@@ -117,15 +123,25 @@ final class StreamAdds {
         TrimOptions options = TrimOptions.parse(in, false);
         StreamTrim trim = options.trim();
         StreamValue stream = in.stream(in.lookupWrite(1));
+        if (stream != null && trim != null && options.policy() != ReferencePolicy.KEEPREF) {
+            in.reply().integer(trimWithPolicy(in, stream, trim, options.policy()));
+            return;
+        }
         long gone = stream == null || trim == null ? 0 : stream.trim(trim);
         if (stream != null && gone > 0) {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
             in.touched(1);
             in.changed(gone);
-            if (options.isApproximate()) {
+            if (options.needsRewrite()) {
                 in.propagateInstead(options.toDeterministicCommand(null, stream));
             }
         }
         in.reply().integer(gone);
+    }
+
+    private static long trimWithPolicy(Invocation in, StreamValue stream, StreamTrim trim, ReferencePolicy policy) {
+        EntryRemoval removal = new EntryRemoval(in, stream, policy);
+        removal.trim(trim);
+        return removal.commit("xtrim");
     }
 }

@@ -65,6 +65,7 @@ public final class StreamCommands {
                 .key(KeyUse.UPDATES)
                 .runs(StreamCommands::setId));
         StreamAdds.register(table);
+        StreamDeletes.register(table);
         StreamReads.register(table);
         GroupCommands.register(table);
         GroupClaims.register(table);

@@ -13,9 +13,11 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
+import io.redisreplicaset.datanode.value.PendingEntry;
 import io.redisreplicaset.datanode.value.StreamEntries;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +51,7 @@ final class StreamReads {
                         "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
                 .arguments("""
                         GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
-                        [NOACK] STREAMS=streams(key... 'ID'...)
+                        [CLAIM=min-idle-time:integer@8.4.0] [NOACK] STREAMS=streams(key... 'ID'...)
                         """)
                 .complexity("O(M)")
                 .flags(WRITE, BLOCKING)
@@ -84,6 +86,10 @@ final class StreamReads {
         StreamValue stream = streamFor(in, keyIndex);
         return switch (in.text(options.idAt(keyIndex))) {
             case "$" -> stream == null ? StreamId.FIRST : stream.reader().lastId();
+            case "+" ->
+                stream == null || stream.size() == 0
+                        ? StreamId.FIRST
+                        : stream.highestId().previous();
             case ">" ->
                 throw new ErrorReply("ERR The > ID can be specified only when calling XREADGROUP using the GROUP"
                         + " <group> <consumer> option.");
@@ -168,12 +174,14 @@ final class StreamReads {
             deliveries.writePending(work, Ids.whole(in, options.idAt(keyIndex)), options.max());
             return;
         }
-        if (!work.stream.highestId().isAfter(work.group.lastId())) {
+        boolean hasNew = work.stream.highestId().isAfter(work.group.lastId());
+        if (!hasNew && !options.claims()) {
             return;
         }
         long wanted = max(in, options);
         long max = Math.min(wanted == 0 ? work.stream.size() : wanted, deliveries.maxEntries(work));
-        if (max == 0) {
+        List<PendingEntry> idle = options.claims() ? idleEntries(in, options, work, max) : List.of();
+        if (max == 0 || (!hasNew && idle.isEmpty())) {
             return;
         }
         if (!deliveries.hasMemoryFor(work, Math.min(max, work.stream.size()))) {
@@ -182,13 +190,20 @@ final class StreamReads {
         int mark = in.reply().length();
         try {
             begin(in, keyIndex);
-            deliveries.writeNew(work, max);
+            deliveries.writeNew(work, idle, max);
         } catch (RespOverflowException tooLarge) {
             if (deliveries.streams() == 0) {
                 throw tooLarge;
             }
             in.reply().truncate(mark); // the next request delivers these entries
         }
+    }
+
+    private static List<PendingEntry> idleEntries(
+            Invocation in, ReadOptions options, ConsumerGroupChanges work, long max) {
+        IdleEntries idle = IdleEntries.find(work, options.minIdleMillis(), Math.max(1, max), in.nowMillis());
+        options.blockAtMost(idle.nextMillis());
+        return idle.entries();
     }
 
     private static ConsumerGroupChanges work(Invocation in, ReadOptions options, int keyIndex) {

@@ -6,6 +6,9 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamTrim;
 import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Parses the options of XTRIM, and the arguments of XADD before its fields.
@@ -29,6 +32,11 @@ final class TrimOptions {
 
     /// The argument index of the XADD entry id.
     private int idAt;
+
+    private ReferencePolicy policy = ReferencePolicy.KEEPREF;
+
+    /// The argument index of the policy; 0 if there is none.
+    private int policyAt;
 
     private TrimOptions(Invocation in, boolean isAdd) {
         this.in = in;
@@ -57,9 +65,18 @@ final class TrimOptions {
             hasLimit = true;
             return at + 2;
         }
+        ReferencePolicy given = ReferencePolicy.at(in, at);
+        if (given != null && policyAt == 0) {
+            policy = given;
+            policyAt = at;
+            return at + 1;
+        }
         if (!isAdd) {
             throw ErrorReply.syntax();
         }
+        StreamCommands.require(
+                !in.is(at, "idmp") && !in.is(at, "idmpauto"),
+                "XADD with IDMP or IDMPAUTO is not supported: this server does not store idempotency IDs");
         if (in.is(at, "nomkstream")) {
             onlyIfExists = true;
         } else {
@@ -109,6 +126,10 @@ final class TrimOptions {
         return onlyIfExists;
     }
 
+    ReferencePolicy policy() {
+        return policy;
+    }
+
     int idAt() {
         return idAt;
     }
@@ -153,8 +174,8 @@ final class TrimOptions {
 
     // --- propagation to replicas ---
 
-    /// Rewrites the command for deterministic propagation: with the generated id, and an exact threshold instead of
-    /// `~`.
+    /// Rewrites the command for deterministic propagation: with the generated id, an exact threshold instead of
+    /// `~`, and without KEEPREF, which is the default and unknown to Redis 7.0.
     ///
     /// @param stream the stream after trimming
     byte[][] toDeterministicCommand(byte @Nullable [] id, StreamValue stream) {
@@ -169,7 +190,21 @@ final class TrimOptions {
         if (id != null) {
             words[idAt] = id;
         }
-        return words;
+        return policyAt == 0
+                ? words
+                : IntStream.range(0, words.length)
+                        .filter(i -> i != policyAt)
+                        .mapToObj(i -> words[i])
+                        .toArray(byte[][]::new);
+    }
+
+    /// Rewrites XADD without its options, for a trim that is propagated separately.
+    byte[][] toPlainAdd(byte[] id) {
+        List<byte[]> words = new ArrayList<>(List.of(in.bytes(0), in.bytes(1), id));
+        for (int i = idAt + 1; i < in.count(); i++) {
+            words.add(in.bytes(i));
+        }
+        return words.toArray(byte[][]::new);
     }
 
     /// The MINID threshold that reproduces an approximate trim on replicas: the id at which the first remaining
@@ -179,7 +214,8 @@ final class TrimOptions {
         return base == null ? StreamId.LAST : base;
     }
 
-    boolean isApproximate() {
-        return isApproximate;
+    /// Whether the trimming options cannot be propagated as they are.
+    boolean needsRewrite() {
+        return isApproximate || policyAt != 0;
     }
 }

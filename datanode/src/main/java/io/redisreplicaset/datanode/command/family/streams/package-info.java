@@ -8,6 +8,10 @@
 /// | `GroupCommands`, `GroupClaims`, `ConsumerGroupChanges` | group commands; claims; propagates group changes |
 /// | `StreamInfo`, `RadixTreeShape` | XINFO |
 /// | `Ids`, `EntryReply` | parses and formats stream IDs; writes entries to a reply |
+/// | `ReferencePolicy` | KEEPREF, DELREF and ACKED |
+/// | `EntryRemoval` | removes entries under a policy, and propagates that |
+/// | `StreamDeletes` | XDELEX and XACKDEL |
+/// | `IdleEntries` | finds the entries for XREADGROUP with CLAIM |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.streams;
 

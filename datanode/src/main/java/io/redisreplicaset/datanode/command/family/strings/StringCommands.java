@@ -20,7 +20,6 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -89,12 +88,6 @@ public final class StringCommands {
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::getDel));
-        table.add(define(CommandGroup.STRING, "delifeq", 3, "9.0.0", "Deletes a key if its value equals the argument.")
-                .arguments("key value")
-                .complexity("O(1)")
-                .flags(WRITE, FAST, FREES_MEMORY)
-                .key(KeyUse.READS_AND_REMOVES)
-                .runs(StringCommands::deleteIfEqual));
         table.add(define(
                         CommandGroup.STRING,
                         "getex",
@@ -171,6 +164,8 @@ public final class StringCommands {
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSetNx));
+        MsetexCommand.register(table);
+        CompareCommands.register(table);
         NumberCommands.register(table);
         LcsCommand.register(table);
     }
@@ -221,27 +216,10 @@ public final class StringCommands {
         }
     }
 
-    private static void delete(Invocation in, StoredKey key) {
+    static void delete(Invocation in, StoredKey key) {
         in.delete(1, key);
         boolean lazily = in.node().settings().isOn(Directives.LAZY_USER_DELETE);
         in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
-    }
-
-    /// DELIFEQ, from Valkey 9.0. Clients use it to release a lock.
-    private static void deleteIfEqual(Invocation in) {
-        StoredKey key = in.lookupWrite(1);
-        boolean isEqual = isEqual(in, Invocation.string(key), 2);
-        if (key != null && isEqual) {
-            delete(in, key);
-        }
-        in.reply().integer(isEqual ? 1 : 0);
-    }
-
-    /// Whether a value is the same, byte for byte, as an argument.
-    static boolean isEqual(Invocation in, @Nullable StoredString value, int index) {
-        return value != null
-                && value.length() == in.request().length(index)
-                && Arrays.equals(value.bytes(), in.bytes(index));
     }
 
     private static void strLen(Invocation in) {

@@ -1,0 +1,88 @@
+package io.redisreplicaset.datanode.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import org.junit.jupiter.api.Test;
+
+/// Tests the additions since Redis 7.0 that a transcript cannot show: they depend on time, or differ from Redis.
+final class LaterCommandsTest {
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+
+    private void givenTwoOfThreeEntriesDelivered() {
+        client.sendPipeline(
+                "XADD s 1 f v",
+                "XADD s 2 f v",
+                "XADD s 3 f v",
+                "XGROUP CREATE s g 0",
+                "XREADGROUP GROUP g c COUNT 2 STREAMS s >");
+    }
+
+    @Test
+    void a_replica_knows_the_lag_of_a_group() {
+        givenTwoOfThreeEntriesDelivered();
+
+        assertThat(node.replica().client().send("XINFO GROUPS s")).contains("\"entries-read\", :2, \"lag\", :1");
+    }
+
+    @Test
+    void claim_delivers_the_longest_idle_entries_first_and_then_new_ones() {
+        givenTwoOfThreeEntriesDelivered();
+        node.clock.advanceMillis(10);
+        client.send("XCLAIM s g c 0 1");
+        node.clock.advanceMillis(20);
+
+        assertThat(client.send("XREADGROUP GROUP g d CLAIM 20 STREAMS s >").replace("\"", ""))
+                .isEqualTo("[[s, [[2-0, [f, v], :30, :1], [1-0, [f, v], :20, :2], [3-0, [f, v], :0, :0]]]]");
+        assertThat(client.send("XREADGROUP GROUP g d CLAIM 20 STREAMS s >")).isEqualTo("nil[]");
+    }
+
+    @Test
+    void a_blocked_claim_times_out_when_an_entry_becomes_idle() {
+        givenTwoOfThreeEntriesDelivered();
+        client.send("XDEL s 3");
+        node.clock.advanceMillis(600);
+        String read = "XREADGROUP GROUP g d COUNT 1 BLOCK 0 CLAIM 1000 STREAMS s >";
+        assertThat(client.send(read)).isEmpty();
+
+        node.clock.advanceMillis(400);
+        node.runIteration();
+
+        assertThat(client.received()).isEqualTo("nil[]");
+        assertThat(client.send(read)).contains("1-0").doesNotContain("2-0");
+    }
+
+    @Test
+    void maxage_kills_only_older_clients() {
+        node.clock.advanceMillis(5000);
+
+        assertThat(node.client().send("CLIENT KILL MAXAGE 6")).isEqualTo(":0");
+        assertThat(node.client().send("CLIENT KILL MAXAGE 5")).isEqualTo(":1");
+        assertThat(client.isDisconnected()).isTrue();
+    }
+
+    @Test
+    void an_idempotent_xadd_is_refused_by_name() {
+        assertThat(client.send("XADD s IDMP p i * f v")).startsWith("-ERR XADD with IDMP or IDMPAUTO is not supported");
+    }
+
+    @Test
+    void every_condition_on_a_value_requires_read_permission() {
+        client.sendPipeline("ACL SETUSER writer on nopass +@all %W~*", "AUTH writer any", "SET a b");
+
+        assertThat(client.send("SET a c IFNE b")).startsWith("-NOPERM");
+        assertThat(client.send("DELEX a IFEQ b")).startsWith("-NOPERM");
+        assertThat(client.send("DELEX a")).isEqualTo(":1");
+    }
+
+    @Test
+    void a_replica_accepts_the_combined_conditions_that_redis_propagates() {
+        node.dependencies.isReplica = true;
+
+        node.fromUpstream("SET", "a", "1", "IFNE", "2", "IFNE", "3", "NX");
+
+        assertThat(node.stored(0)).isEqualTo(1);
+    }
+}
