@@ -100,9 +100,11 @@ final class ArchitectureTest {
                     "source",
                     "text",
                     "tls"),
+            row("check", "command", "failure", "persistence", "replication", "resp", "script", "source", "text", "tls"),
             row(
                     "server",
                     "acl",
+                    "check",
                     "transport",
                     "engine",
                     "command",

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
+import io.redisreplicaset.datanode.check.CheckCommand;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.ConfigException;
@@ -35,7 +36,7 @@ public final class DataNodeMain {
     public static void main(String[] arguments) {
         List<String> words = List.of(arguments);
         if (words.contains("-h") || words.contains("--help")) {
-            System.out.println(CommandLine.usage(words));
+            System.out.println(isCheck(words) ? CheckCommand.usage() : CommandLine.usage(words));
             return;
         }
         if (words.contains("-v") || words.contains("--version")) {
@@ -70,7 +71,14 @@ public final class DataNodeMain {
         }
     }
 
+    private static boolean isCheck(List<String> arguments) {
+        return arguments.indexOf(CheckCommand.SWITCH) == 0;
+    }
+
     private static int run(List<String> arguments) {
+        if (isCheck(arguments)) {
+            return CheckCommand.run(arguments.subList(1, arguments.size()), System.getenv(), System.out, System.err);
+        }
         CommandLine line;
         DataNode node;
         try {

@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.tls;
 
 import io.redisreplicaset.datanode.failure.PlainReason;
+import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
@@ -9,6 +11,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /// TLS for connections to an external replication source. Unlike a replica set member, the source does not prove its
@@ -47,9 +50,21 @@ public final class SourceTls {
     public SSLEngine engine(int port) {
         SSLEngine engine = context.createSSLEngine(serverName, port);
         engine.setUseClientMode(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        engine.setSSLParameters(parameters);
+        engine.setSSLParameters(verifyingHostname(engine.getSSLParameters()));
         return engine;
+    }
+
+    /// Runs the handshake on a connected, blocking socket. Closing the result closes that socket too.
+    public Socket secure(Socket plain) throws IOException {
+        SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket(plain, serverName, plain.getPort(), true);
+        socket.setSSLParameters(verifyingHostname(socket.getSSLParameters()));
+        socket.startHandshake();
+        return socket;
+    }
+
+    private static SSLParameters verifyingHostname(SSLParameters parameters) {
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        return parameters;
     }
 }

@@ -63,10 +63,20 @@ public final class PeerServer implements Server {
 
     /// Starts the valkey-server that `RRS_VALKEY_SERVER` names. Skips the test if the binary is missing.
     public static PeerServer valkey(Path directory, String... directives) throws IOException {
-        String program = System.getenv().getOrDefault("RRS_VALKEY_SERVER", "/usr/bin/valkey-server");
+        return installed(
+                System.getenv().getOrDefault("RRS_VALKEY_SERVER", "/usr/bin/valkey-server"), directory, directives);
+    }
+
+    /// Starts a release of Redis, such as `8.8`, that config/test/tools has installed. Skips the test if it is missing.
+    public static PeerServer redis(String release, Path directory, String... directives) throws IOException {
+        String cache = System.getenv().getOrDefault("RRS_CLUSTER_HOME", System.getenv("HOME") + "/.cache/rrs-cluster");
+        return installed(cache + "/redis-" + release + "/bin/redis-server", directory, directives);
+    }
+
+    private static PeerServer installed(String program, Path directory, String... directives) throws IOException {
         assumeTrue(
                 Files.isExecutable(Path.of(program)),
-                "Valkey as a peer: no valkey-server; with micromamba, make test-all installs that of conda-forge");
+                "no " + program + "; with micromamba, make test-all installs that of conda-forge");
         return launch(program, freePort(), directory, directives);
     }
 

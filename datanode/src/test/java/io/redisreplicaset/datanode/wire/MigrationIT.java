@@ -16,28 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests moving values of every type from Redis to a data node and back, by REPLICAOF or by reusing the data directory.
 /// Valkey is tested by REPLICAOF only.
 final class MigrationIT {
-    /// Write templates: `#` is the round number and `%` is that number modulo 3. Several depend on randomness or
-    /// the clock, so a replica must apply their effects instead of evaluating them again.
-    private static final List<String> WRITES = """
-            SET text% # EX 100000
-            INCRBYFLOAT fraction 0.25
-            RPUSH list% a# b# c#
-            BLMOVE list% moved LEFT RIGHT 0
-            SADD set% a# b# c# #
-            SPOP set% 2
-            SADD numbers #
-            HSET hash% field# #
-            HINCRBYFLOAT hash% sum 0.5
-            ZADD zset% # a# 0.5 b#
-            BZPOPMIN zset% 0
-            EXPIRE zset% 100000
-            XADD stream MAXLEN ~ 150 * field #
-            XREADGROUP GROUP group reader% STREAMS stream >
-            SETBIT bits # 1
-            GEOADD places 1% 4% place#
-            EVAL redis.call('set','time',redis.call('time')[2]) 0
-            """.lines().toList();
-
     private static final String[] IN_A_CHAIN = {
         "--repl-backlog-size", "16mb", "--repl-ping-replica-period", "3600", "--repl-diskless-sync-delay", "0"
     };
@@ -45,32 +23,7 @@ final class MigrationIT {
     @TempDir
     Path directory = Path.of("");
 
-    private int round;
-
-    private static void prepare(Server server) {
-        try (Wire client = server.wire()) {
-            client.callText("XGROUP", "CREATE", "stream", "group", "0", "MKSTREAM");
-            client.callText(
-                    "FUNCTION",
-                    "LOAD",
-                    "#!lua name=library\nredis.register_function('seven', function() return 7 end)");
-        }
-    }
-
-    private void write(Server server, int rounds) {
-        try (Wire client = server.wire()) {
-            for (int i = 0; i < rounds; i++, round++) {
-                for (String line : WRITES) {
-                    client.send(line.replace("#", "" + round)
-                            .replace("%", "" + round % 3)
-                            .split(" ", -1));
-                }
-                for (String line : WRITES) {
-                    assertThat(client.readText()).as(line).doesNotStartWith("-");
-                }
-            }
-        }
-    }
+    private final MixedWrites writes = new MixedWrites();
 
     /// Returns the digest plus consumer group state and functions, which DEBUG DIGEST does not cover.
     private static List<String> content(Server server) {
@@ -125,11 +78,11 @@ final class MigrationIT {
     /// Builds a replication chain. Each replica receives every data type both by full sync and in the stream.
     private List<Server> chainOf(Server... servers) {
         Server master = servers[0];
-        prepare(master);
-        write(master, 100);
+        MixedWrites.prepare(master);
+        writes.write(master, 100);
         for (int i = 1; i < servers.length; i++) {
             servers[i].follow(servers[i - 1]);
-            write(master, 100);
+            writes.write(master, 100);
             servers[i].awaitSyncedWith(master);
             assertThat(content(servers[i])).isEqualTo(content(master));
         }
@@ -143,11 +96,11 @@ final class MigrationIT {
         try (Wire client = master.wire()) {
             client.callText("REPLICAOF", "NO", "ONE");
         }
-        write(master, 50);
+        writes.write(master, 50);
         chain.getLast().awaitSyncedWith(master);
         old.follow(chain.getLast());
         chain.add(old);
-        write(master, 50);
+        writes.write(master, 50);
         for (Server replica : chain.subList(1, chain.size())) {
             replica.awaitSyncedWith(master);
             assertThat(content(replica)).isEqualTo(content(master));
@@ -164,7 +117,7 @@ final class MigrationIT {
                             directory, "data", "--maxmemory-policy", "allkeys-" + policy, "--lfu-decay-time", "0");
                     Wire client = server.wire()) {
                 if (left.isEmpty()) {
-                    prepare(server);
+                    MixedWrites.prepare(server);
                     addUsedKeys(client, measure);
                 } else {
                     assertThat(content(server)).isEqualTo(left);
@@ -175,7 +128,7 @@ final class MigrationIT {
                             .as("%s in %s", key, program)
                             .isBetween(190, 900);
                 }
-                write(server, 200);
+                writes.write(server, 200);
                 left = content(server);
                 server.shutDown();
             }

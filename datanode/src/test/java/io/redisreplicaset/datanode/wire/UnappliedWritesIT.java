@@ -183,7 +183,7 @@ final class UnappliedWritesIT {
     }
 
     @Test
-    void a_replica_of_no_set_goes_on_as_redis_does() throws IOException {
+    void a_standalone_replica_catches_up_by_a_full_sync() throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis");
                 Server node = Program.NODE.start(directory, "node");
                 var client = redis.client()) {
@@ -193,7 +193,8 @@ final class UnappliedWritesIT {
             client.set("key", "value");
             node.awaitSyncedWith(redis);
             assertThat(node.info("unexpected_error_replies")).isEqualTo("1");
-            assertThat(node.info("master_link_status")).isEqualTo("up");
+            assertThat(redis.info("sync_full")).isEqualTo("2");
+            node.awaitInfo("master_link_status", "up");
             try (var ours = node.client()) {
                 assertThat(ours.get("key")).isEqualTo("value");
             }

@@ -26,6 +26,16 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
             "ERR hash value is not",
             "ERR The XGROUP subcommand requires the key to exist");
 
+    /// Prefixes of the errors which show that this node lacks a command, an option, a format or a database.
+    private static final List<String> UNSUPPORTED_ERRORS = List.of(
+            "ERR unknown",
+            "ERR syntax error",
+            "ERR wrong number of arguments",
+            "ERR Invalid stream ID",
+            "ERR DUMP payload",
+            "ERR Bad data format",
+            "ERR DB index");
+
     public UnappliedCommand {
         name = Ascii.lowerCase(name);
     }
@@ -43,6 +53,11 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
     /// option.
     public boolean isDivergence() {
         return DIVERGENCE_ERRORS.stream().anyMatch(error::startsWith);
+    }
+
+    /// Whether the command would fail on this node whatever its data.
+    public boolean isUnsupported() {
+        return UNSUPPORTED_ERRORS.stream().anyMatch(error::startsWith);
     }
 
     public boolean lackedMemory() {

@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 /// Applies the replication stream and forwards its bytes unchanged to the [ReplicationSink]. If a command fails:
 ///
 /// ```
-///   replica set member   the offset stops before the command, #applyError is set, and the link closes
-///   standalone replica   the error is logged and counted; `propagation-error-behavior` may stop the node
+///   member, read-only replica   the offset stops before the command, #applyError is set, and the link closes
+///   writable replica            the same if it lacks the command or the memory; other errors are only logged
 /// ```
-/// A member's ack guarantees that it holds a write. So a failed command must never be included in an offset that it
-/// reports or a stream that it forwards.
+/// Equal offsets must mean equal data, for an election as for an administrator who promotes a replica. So a failed
+/// command is never included in an offset that this node reports or a stream that it forwards. Outside a set,
+/// `propagation-error-behavior` may also stop the node.
 final class UpstreamStream implements StreamReader.Applier {
     private static final byte[] MARKER_CHANNEL = Ascii.bytes(HistoryMarker.CHANNEL);
     private static final int PUBLISH_ARGUMENTS = 3;
@@ -239,11 +240,19 @@ final class UpstreamStream implements StreamReader.Applier {
                         + "' after processing the command '" + failed.name() + "'");
         if (failed.lackedMemory() || (membership.isMember() && !failed.isMessage())) {
             applyError = new ApplyError(failed.describe(), kind);
+        } else if (!failed.isMessage() && !mayComeFromLocalWrites(failed)) {
+            // Tools count the log lines that name the command, so this message does not repeat it.
+            applyError = new ApplyError("could not apply the command above, and needs a full sync", kind);
         }
         if (panics()) {
             throw new IllegalStateException(
                     "stopping because of propagation-error-behavior: this node " + failed.describe());
         }
+    }
+
+    /// Whether a writable replica's own writes can explain the failure. A full sync would discard them.
+    private boolean mayComeFromLocalWrites(UnappliedCommand failed) {
+        return !env.settings().isOn(Directives.REPLICA_READ_ONLY) && !failed.isUnsupported();
     }
 
     /// Whether a failed command stops this node. It never stops a member, whose data an election may need. On a

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class RdbKeyspaceLoader implements RdbVisitor {
     private static final int MAX_SHOWN_KEY_BYTES = 128;
     private static final int MAX_SHOWN_EMPTY_KEYS = 10;
+    private static final int MAX_SHOWN_SKIPS = 100;
     private static final int ABSENT = -1;
 
     /// The minimum size of a key in an RDB: a type byte and two string lengths.
@@ -60,6 +61,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private long keysLoaded;
     private long keysExpired;
     private long keysEmpty;
+    private long skips;
     private @Nullable ChunkedStringBuilder arriving;
     private @Nullable CollectionValue filling;
 
@@ -220,7 +222,12 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void skipped(String what) {
-        env.log().notice("Skipped while loading the RDB: " + what);
+        skips++;
+        if (skips <= MAX_SHOWN_SKIPS) {
+            env.log().warning("Skipped while loading the RDB: " + what);
+        } else if (skips == MAX_SHOWN_SKIPS + 1) {
+            env.log().warning("Skipped more while loading the RDB; run rrs-node --check on its source for a full list");
+        }
     }
 
     @Override

@@ -11,14 +11,16 @@ final class EntryRecord implements RdbRecord {
     private static final int MAX_SHOWN_CHARACTERS = 128;
 
     private final RdbVisitor visitor;
-    private RdbType type = RdbType.STRING;
+    private @Nullable RdbType type;
+    private int typeByte;
     private long typeOffset;
     private int database;
     private long expireAtMillis = RdbVisitor.NEVER;
     private final Map<RdbType, ValueDecoder> decoders = new EnumMap<>(RdbType.class);
     private final RdbString key = new RdbString();
     private byte[] keyBuffer = new byte[64];
-    private @Nullable ValueDecoder decoder;
+    private boolean hasModuleMetadata;
+    private @Nullable RdbRecord value;
 
     EntryRecord(RdbVisitor visitor) {
         this.visitor = visitor;
@@ -33,50 +35,81 @@ final class EntryRecord implements RdbRecord {
         expireAtMillis = unixMillis;
     }
 
+    /// Notes that module metadata of the next entry was skipped.
+    void moduleMetadata() {
+        hasModuleMetadata = true;
+    }
+
     /// @param offset the position of the type byte in the snapshot
-    void type(RdbType itsType, long offset) {
-        type = itsType;
+    void type(int itsByte, int version, long offset) {
+        type = RdbType.of(itsByte, version);
+        typeByte = itsByte;
         typeOffset = offset;
     }
 
     @Override
     public Token begin() {
-        decoder = null;
+        value = null;
         return Token.STRING;
     }
 
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
-        ValueDecoder present = decoder;
+        RdbRecord present = value;
         if (present != null) {
             return present.take(in);
         }
         keyBuffer = key.copyOf(in.string(), keyBuffer);
-        present = decoderOfType();
-        present.key(database, key, expireAtMillis);
+        if (hasModuleMetadata) {
+            hasModuleMetadata = false;
+            visitor.skipped("the module metadata of " + describe(database, key));
+        }
+        present = valueRecord();
         expireAtMillis = RdbVisitor.NEVER;
-        decoder = present;
+        value = present;
         return present.begin();
     }
 
-    private ValueDecoder decoderOfType() throws RdbFormatException {
-        ValueDecoder found = decoders.get(type);
-        if (found == null) {
-            found = ValueFormats.decoderOf(type, visitor);
-            if (found == null) {
-                throw new RdbFormatException(
-                        typeOffset,
-                        "a supported value type (" + ValueFormats.SUPPORTED_TYPES + ")",
-                        "key '" + shownKey() + "' of database " + database + ", a " + type.typeName() + " (type "
-                                + type.number() + ")");
-            }
-            decoders.put(type, found);
+    private RdbRecord valueRecord() throws RdbFormatException {
+        RdbType known = type;
+        if (known == null) {
+            throw refusal("an unknown kind of value");
         }
-        return found;
+        ValueDecoder decoder = decoders.get(known);
+        if (decoder == null) {
+            decoder = ValueFormats.decoderOf(known, visitor);
+            if (decoder == null) {
+                return skip(known);
+            }
+            decoders.put(known, decoder);
+        }
+        decoder.key(database, key, expireAtMillis);
+        return decoder;
     }
 
-    private String shownKey() {
+    /// Returns the record that skips an unsupported value, if its end can be found and the visitor allows it.
+    private RdbRecord skip(RdbType unsupported) throws RdbFormatException {
+        if (unsupported == RdbType.MODULE) {
+            return new ModuleRecord(name -> visitor.unsupported(refusal("a module value of '" + name + "'")));
+        }
+        if (unsupported == RdbType.ARRAY) {
+            visitor.unsupported(refusal("an array"));
+            return new ArrayRecord();
+        }
+        throw refusal("a " + unsupported.typeName());
+    }
+
+    private RdbFormatException refusal(String what) {
+        return new RdbFormatException(
+                typeOffset,
+                "a supported value type (" + ValueFormats.SUPPORTED_TYPES + ")",
+                describe(database, key) + ", " + what + " (type " + typeByte + ")");
+    }
+
+    /// Names a key in a message.
+    static String describe(int database, RdbString key) {
         String text = key.text();
-        return text.length() <= MAX_SHOWN_CHARACTERS ? text : text.substring(0, MAX_SHOWN_CHARACTERS) + "…";
+        String shown = text.length() <= MAX_SHOWN_CHARACTERS ? text : text.substring(0, MAX_SHOWN_CHARACTERS) + "…";
+        return "key '" + shown + "' of database " + database;
     }
 }

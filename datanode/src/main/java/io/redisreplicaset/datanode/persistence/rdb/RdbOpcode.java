@@ -5,7 +5,12 @@ package io.redisreplicaset.datanode.persistence.rdb;
 /// @see <a href="https://rdb.fnordig.de/file_format.html">Redis RDB file format</a> up to version 7; later numbers are
 ///     those that released servers write
 final class RdbOpcode {
-    static final int SLOT_IMPORT = 243;
+    /// Types count up from 0 and opcodes down from 255, so an unknown byte up to this one is taken for a type.
+    static final int MAX_TYPE = 127;
+
+    /// Key metadata in Redis; the state of a slot import in Valkey.
+    static final int KEY_METADATA = 243;
+
     static final int SLOT_INFO = 244;
     static final int LIBRARY = 245;
     static final int FUNCTION_PRE_RELEASE = 246;

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 ///   MAGIC -> RECORDS -> CHECKSUM -> OVER
 ///                '------------------^      versions before 5 have no checksum
 /// ```
-/// Reads the RDB versions of Redis (1 to 12) and Valkey (1 to 11, and 80). An unsupported record is rejected with an
+/// Reads the RDB versions of Redis (1 to 14) and Valkey (1 to 11, and 80). An unsupported record is rejected with an
 /// error that names it; records that no key depends on are skipped.
 ///
 /// @see <a href="https://rdb.fnordig.de/file_format.html">Redis RDB file format</a>
@@ -25,7 +25,7 @@ public final class RdbReader {
     }
 
     /// Highest version of the format that Redis writes.
-    public static final int MAX_REDIS_VERSION = 12;
+    public static final int MAX_REDIS_VERSION = 14;
 
     static final int VALKEY_VERSION = 80;
 
@@ -33,6 +33,7 @@ public final class RdbReader {
     private static final String VALKEY_MAGIC = "VALKEY";
     private static final int MAGIC_LENGTH = 9;
     private static final int FIRST_VERSION_WITH_CHECKSUM = 5;
+    private static final int FIRST_VERSION_WITH_KEY_METADATA = 13;
     private static final int MAX_DATABASES = 1 << 20;
     private static final int MILLIS_PER_SECOND = 1000;
 
@@ -49,7 +50,8 @@ public final class RdbReader {
     private final EntryRecord entry;
     private final AuxRecord aux;
     private final LibraryRecord library;
-    private final ModuleAuxRecord moduleAux;
+    private final ModuleRecord moduleAux;
+    private final KeyMetadataRecord keyMetadata = new KeyMetadataRecord();
     private final NumbersRecord database = new NumbersRecord(Token.LENGTH, 1, this::select);
     private final NumbersRecord sizes;
     private final NumbersRecord expireSeconds;
@@ -73,7 +75,7 @@ public final class RdbReader {
         this.checksChecksum = checksChecksum;
         this.entry = new EntryRecord(visitor);
         this.aux = new AuxRecord(visitor);
-        this.moduleAux = new ModuleAuxRecord(visitor);
+        this.moduleAux = new ModuleRecord(name -> visitor.skipped("auxiliary data of module '" + name + "'"));
         this.library = new LibraryRecord(visitor::library);
         this.sizes = new NumbersRecord(Token.LENGTH, 2, numbers -> visitor.sizes(numbers[0], numbers[1]));
         this.expireSeconds =
@@ -211,24 +213,27 @@ public final class RdbReader {
             case RdbOpcode.SLOT_INFO -> slotInfo;
             case RdbOpcode.MODULE_AUX -> moduleAux;
             case RdbOpcode.LIBRARY -> library;
+            case RdbOpcode.FUNCTION_PRE_RELEASE ->
+                throw unsupported("a function of a pre-release of Redis 7.0", offset);
+            case RdbOpcode.KEY_METADATA -> {
+                if (version < FIRST_VERSION_WITH_KEY_METADATA || version == VALKEY_VERSION) {
+                    throw unsupported("the state of a cluster's slot import", offset);
+                }
+                entry.moduleMetadata();
+                yield keyMetadata;
+            }
             default -> {
-                entry.type(typeOf(opcode, offset), offset);
+                if (opcode > RdbOpcode.MAX_TYPE) {
+                    throw unsupported(RdbInput.hex(opcode), offset);
+                }
+                entry.type(opcode, version, offset);
                 yield entry;
             }
         };
     }
 
-    private RdbType typeOf(int opcode, long offset) throws RdbFormatException {
-        RdbType type = RdbType.of(opcode, version);
-        if (type != null) {
-            return type;
-        }
-        String got = switch (opcode) {
-            case RdbOpcode.FUNCTION_PRE_RELEASE -> "a function of a pre-release of Redis 7.0";
-            case RdbOpcode.SLOT_IMPORT -> "the state of a cluster's slot import";
-            default -> RdbInput.hex(opcode);
-        };
-        throw new RdbFormatException(offset, "a supported opcode or value type", got);
+    private static RdbFormatException unsupported(String record, long offset) {
+        return new RdbFormatException(offset, "a supported opcode or value type", record);
     }
 
     private void select(long[] numbers) throws RdbFormatException {

@@ -31,9 +31,14 @@ enum RdbType {
     HASH_WITH_EXPIRY_PRE_RELEASE(22, "hash with fields that expire"),
     HASH_LISTPACK_WITH_EXPIRY_PRE_RELEASE(23, "hash with fields that expire"),
     HASH_WITH_EXPIRY(24, "hash with fields that expire"),
-    HASH_LISTPACK_WITH_EXPIRY(25, "hash with fields that expire");
+    HASH_LISTPACK_WITH_EXPIRY(25, "hash with fields that expire"),
+    /// Since Redis 8.6.
+    STREAM_LISTPACKS_4(26, "stream"),
+    /// Since Redis 8.8.
+    STREAM_LISTPACKS_5(27, "stream"),
+    ARRAY(28, "array");
 
-    private static final @Nullable RdbType[] BY_NUMBER = new @Nullable RdbType[26];
+    private static final @Nullable RdbType[] BY_NUMBER = new @Nullable RdbType[ARRAY.number + 1];
 
     static {
         for (RdbType type : values()) {
@@ -65,8 +70,9 @@ enum RdbType {
 
     /// Returns the type for a type byte in the given RDB version, or null if it is unknown.
     static @Nullable RdbType of(int number, int version) {
-        if (version == RdbReader.VALKEY_VERSION && number == HASH_OF_VALKEY.number) {
-            return HASH_OF_VALKEY;
+        if (version == RdbReader.VALKEY_VERSION && number >= HASH_OF_VALKEY.number) {
+            // From here on, Valkey and Redis assign their numbers independently.
+            return number == HASH_OF_VALKEY.number ? HASH_OF_VALKEY : null;
         }
         return number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }

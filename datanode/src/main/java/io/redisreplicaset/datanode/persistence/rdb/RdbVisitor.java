@@ -30,8 +30,13 @@ public interface RdbVisitor {
     /// Receives the LFU counter of the next key, at most 255.
     default void frequency(int count) {}
 
-    /// Reports that the parser skipped a record that no key depends on.
+    /// Reports metadata that this server cannot keep. No key or element is lost with it.
     default void skipped(String what) {}
+
+    /// Reports a key of an unsupported type. The parser skips the key if this method returns.
+    default void unsupported(RdbFormatException refusal) throws RdbFormatException {
+        throw refusal;
+    }
 
     /// Receives a key and its string value. Both are borrowed: see [RdbString].
     ///
@@ -133,6 +138,9 @@ public interface RdbVisitor {
         void pending(StreamId id, long deliveredMillis, long deliveries) throws RdbFormatException;
 
         void consumer(byte[] name, long seenMillis) throws RdbFormatException;
+
+        /// Takes the place of [#consumer] before the pending entries that XNACK has released, which have none.
+        default void released() {}
 
         /// Assigns one of the group's pending entries to the current consumer.
         void owns(StreamId id) throws RdbFormatException;

@@ -51,6 +51,13 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
         require(filler.consumer(name, seenMillis), "each consumer of a group once", "one of them twice");
     }
 
+    /// Every pending entry needs a consumer here, so released ones get the empty name that XPENDING shows for them in
+    /// Redis. If that name is taken, they go to the group's last consumer. Either way they can be claimed at once.
+    @Override
+    public void released() {
+        boolean _ = filler.consumer(new byte[0], 0);
+    }
+
     @Override
     public void owns(StreamId id) throws RdbFormatException {
         require(filler.assignPending(id), "a pending entry that no other consumer has", id.toString());

@@ -11,8 +11,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// Decodes the three RDB stream formats since Redis 5.0: see [StreamFormat]. The first lacks the first id, highest
-/// deleted id and entries-added counter. The third adds a second timestamp per consumer.
+/// Decodes the five RDB stream formats since Redis 5.0: see [StreamFormat]. The first lacks the first id, highest
+/// deleted id and entries-added counter. The third adds a second timestamp per consumer. The fourth ends with a
+/// [StreamProducersRecord]. The fifth ends each group with the ids of the pending entries that XNACK has released.
 final class StreamDecoder extends ValueDecoder {
     private static final int ID_BYTES = 16;
 
@@ -28,11 +29,15 @@ final class StreamDecoder extends ValueDecoder {
         CONSUMERS,
         CONSUMER_NAME,
         CONSUMER,
-        OWNED
+        OWNED,
+        RELEASED_COUNT
     }
 
     private final RdbVisitor visitor;
     private final boolean hasExtendedMetadata;
+    private final boolean hasProducers;
+    private final boolean hasReleased;
+    private final StreamProducersRecord producers = new StreamProducersRecord();
     private final Map<Part, List<Token>> tokens = new EnumMap<>(Part.class);
     private final long[] numbers = new long[9];
     private RdbVisitor.Stream sink = RdbVisitor.Stream.DISCARD;
@@ -44,11 +49,15 @@ final class StreamDecoder extends ValueDecoder {
     private long pending;
     private long consumers;
     private long owned;
+    private boolean awaitsReleased;
+    private boolean isInProducers;
 
     StreamDecoder(RdbVisitor visitor, RdbType type) {
         this.visitor = visitor;
         this.hasExtendedMetadata = type != RdbType.STREAM_LISTPACKS;
-        boolean hasTwoTimes = type == RdbType.STREAM_LISTPACKS_3;
+        this.hasReleased = type == RdbType.STREAM_LISTPACKS_5;
+        this.hasProducers = hasReleased || type == RdbType.STREAM_LISTPACKS_4;
+        boolean hasTwoTimes = hasProducers || type == RdbType.STREAM_LISTPACKS_3;
         tokens.put(Part.NODE_COUNT, List.of(Token.LENGTH));
         tokens.put(Part.METADATA, Collections.nCopies(hasExtendedMetadata ? 9 : 4, Token.LENGTH));
         tokens.put(Part.GROUP, Collections.nCopies(hasExtendedMetadata ? 4 : 3, Token.LENGTH));
@@ -58,10 +67,12 @@ final class StreamDecoder extends ValueDecoder {
         consumer.add(Token.LENGTH);
         tokens.put(Part.CONSUMER, consumer);
         tokens.put(Part.OWNED, List.of(Token.FIXED_8, Token.FIXED_8));
+        tokens.put(Part.RELEASED_COUNT, List.of(Token.LENGTH));
     }
 
     @Override
     public Token begin() {
+        isInProducers = false;
         return begin(Part.NODE_COUNT);
     }
 
@@ -77,6 +88,10 @@ final class StreamDecoder extends ValueDecoder {
 
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
+        if (isInProducers) {
+            Token next = producers.take(in);
+            return next == Token.END ? end() : next;
+        }
         List<Token> all = tokensOf(part);
         if (all.getFirst() == Token.STRING && part != Part.NODE) {
             string = in.string().copy();
@@ -112,6 +127,7 @@ final class StreamDecoder extends ValueDecoder {
             }
             case GROUP -> {
                 groups--;
+                awaitsReleased = hasReleased;
                 pending = count(numbers[last], in);
                 sink.group(string, new StreamId(numbers[0], numbers[1]), hasExtendedMetadata, numbers[2]);
             }
@@ -129,6 +145,15 @@ final class StreamDecoder extends ValueDecoder {
                 owned--;
                 sink.owns(rawId());
             }
+            case RELEASED_COUNT -> {
+                awaitsReleased = false;
+                owned = count(numbers[0], in);
+                if (owned > 0) {
+                    sink.released();
+                    visitor.skipped("the XNACK marks of " + EntryRecord.describe(database, key)
+                            + "; the entries stay pending and can be claimed");
+                }
+            }
             case NODE_ID, GROUP_NAME, CONSUMER_NAME -> {
                 // Nothing to emit yet: the ID or name stays in `string` until the data that it labels has been read.
             }
@@ -143,20 +168,32 @@ final class StreamDecoder extends ValueDecoder {
             case CONSUMER_NAME -> begin(Part.CONSUMER);
             case NODE_COUNT, NODE -> begin(nodes > 0 ? Part.NODE_ID : Part.METADATA);
             case GROUP, PENDING -> begin(pending > 0 ? Part.PENDING : Part.CONSUMERS);
-            case METADATA, CONSUMERS, CONSUMER, OWNED -> {
+            case METADATA, CONSUMERS, CONSUMER, OWNED, RELEASED_COUNT -> {
                 if (owned > 0) {
                     yield begin(Part.OWNED);
                 }
                 if (consumers > 0) {
                     yield begin(Part.CONSUMER_NAME);
                 }
+                if (awaitsReleased) {
+                    yield begin(Part.RELEASED_COUNT);
+                }
                 if (groups > 0) {
                     yield begin(Part.GROUP_NAME);
                 }
-                sink.end();
-                yield Token.END;
+                isInProducers = hasProducers;
+                yield hasProducers ? producers.begin() : end();
             }
         };
+    }
+
+    private Token end() throws RdbFormatException {
+        if (producers.isUsed()) {
+            visitor.skipped("the IDMP state of " + EntryRecord.describe(database, key)
+                    + "; repeated messages are no longer detected");
+        }
+        sink.end();
+        return Token.END;
     }
 
     private static long count(long number, RdbInput in) throws RdbFormatException {

@@ -59,7 +59,8 @@ final class ValueFormats {
             case HASH_OF_VALKEY -> new ExpiringHashFormat.ValkeyDecoder(visitor);
             case LIST_QUICKLIST -> new QuicklistFormat.Decoder(visitor, false);
             case LIST_QUICKLIST_2 -> new QuicklistFormat.Decoder(visitor, true);
-            case STREAM_LISTPACKS, STREAM_LISTPACKS_2, STREAM_LISTPACKS_3 -> new StreamDecoder(visitor, type);
+            case STREAM_LISTPACKS, STREAM_LISTPACKS_2, STREAM_LISTPACKS_3, STREAM_LISTPACKS_4, STREAM_LISTPACKS_5 ->
+                new StreamDecoder(visitor, type);
             default -> null;
         };
     }

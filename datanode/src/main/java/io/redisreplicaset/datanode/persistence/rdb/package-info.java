@@ -37,7 +37,9 @@
 /// |---|---|
 /// | `RdbRecord` | parses the data after an opcode or type byte |
 /// | `EntryRecord` | a key with its value |
-/// | `AuxRecord`, `ModuleAuxRecord` | an aux field; a module's aux data |
+/// | `AuxRecord` | an aux field |
+/// | `ModuleRecord`, `KeyMetadataRecord`, `ModuleValues` | skip what modules have written |
+/// | `ArrayRecord`, `StreamProducersRecord` | skip an array; a stream's IDMP state |
 /// | `LibraryRecord`, `NumbersRecord` | a function library; a fixed count of numbers |
 ///
 /// | values | duty |

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// The replica's side of the replication handshake: authentication, capabilities and PSYNC.
 ///
 /// Each reply line from the upstream advances the link's state or fails the attempt.
-final class Handshake {
+public final class Handshake {
     /// The outcome of one reply line from the upstream.
     sealed interface Step {
         record To(LinkState state) implements Step {}
@@ -23,7 +23,7 @@ final class Handshake {
             "MASTER replicates from this node, directly or indirectly: " + "refusing a replication cycle");
 
     /// The latest Valkey version that changed the RDB format and whose format this server reads.
-    private static final String VALKEY_RELEASE = "9.0.0";
+    public static final String VALKEY_RELEASE = "9.0.0";
 
     private final LinkActions actions;
     private HandshakeParameters parameters = new HandshakeParameters("", "", 0, "", Optional.empty(), false, List.of());

@@ -154,13 +154,25 @@ final class UpstreamStreamTest {
         assertThat(node.takePropagated()).containsExactly("SET key 1");
     }
 
-    @Test
-    void a_replica_of_no_set_logs_the_failure_and_goes_on_as_redis_does() {
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
+    void a_standalone_replica_stops_its_offset_before_an_unknown_command(String readOnly) {
         isMember = false;
-        take("HNEXT hash field value", "SET key 1");
+        node.client().send("CONFIG SET replica-read-only " + readOnly);
+        take("SET key 1", "ARSET array 0 value", "SET other 2");
+
+        assertThat(stream.applyError()).isNotNull();
+        assertThat(node.takePropagated()).containsExactly("SET key 1");
+    }
+
+    @Test
+    void a_writable_replica_logs_a_conflict_with_its_data_and_goes_on() {
+        isMember = false;
+        node.client().send("CONFIG SET replica-read-only no");
+        take("SET key text", "INCR key", "SET key 1");
 
         assertThat(stream.applyError()).isNull();
-        assertThat(node.takePropagated()).containsExactly("HNEXT hash field value", "SET key 1");
+        assertThat(node.takePropagated()).containsExactly("SET key text", "INCR key", "SET key 1");
         assertThat(node.core.diagnostics().stats().unexpectedErrorReplies).isEqualTo(1);
         assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == This replica is sending an error"));
     }
@@ -193,7 +205,7 @@ final class UpstreamStreamTest {
     void a_replica_of_no_set_stops_where_it_is_told_to_unless_it_is_writable(String behavior) {
         isMember = false;
         node.client().send("CONFIG SET replica-read-only no propagation-error-behavior " + behavior);
-        take("HNEXT hash");
+        take("SET key text", "INCR key");
         node.client().send("CONFIG SET replica-read-only yes");
 
         assertThatThrownBy(() -> take("HNEXT hash")).hasMessageContaining("could not apply 'hnext'");

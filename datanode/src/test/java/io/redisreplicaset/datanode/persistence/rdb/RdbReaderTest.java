@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RdbReaderTest {
@@ -187,6 +188,37 @@ final class RdbReaderTest {
         assertThat(read.valueOf("k")).isEqualTo("v");
     }
 
+    @ParameterizedTest
+    @CsvSource({"redis-8.6.rdb, 1", "redis-8.8.rdb, 2"})
+    void reads_the_streams_of_redis_8_and_reports_what_it_drops(String name, int dropped) throws RdbFormatException {
+        assertThat(ReadSnapshot.inPieces(ReadSnapshot.file(name), 1).events)
+                .contains("stream plain", "stream jobs", "stream once")
+                .filteredOn(event -> event.startsWith("skipped"))
+                .hasSize(dropped)
+                .anyMatch(event -> event.contains("the IDMP state of key 'once'"));
+    }
+
+    @Test
+    void keeps_a_key_and_its_ttl_without_its_module_metadata() throws RdbFormatException {
+        ReadSnapshot read = ReadSnapshot.of(bytes("5245444953 30303133 FE00 FC 0100000000000000"
+                + " F3 02 01414141 0205 00 01424242 050178 00  00 016B 0176  00 016C 0176 FF 0000000000000000"));
+        assertThat(read.found(0, "k")).isEqualTo(new ReadSnapshot.Found("v", 1));
+        assertThat(read.events)
+                .containsExactly(
+                        "database 0", "skipped the module metadata of key 'k' of database 0", "entry", "entry");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "524544495330303134 1C 016B, an array (type 28)",
+        "524544495330303134 07 016B 81BDE72DA2BB1EB400, a module value of 'vectorset' (type 7)",
+        "524544495330303134 1D 016B, an unknown kind of value (type 29)",
+        "56414C4B4559303830 1A 016B, an unknown kind of value (type 26)"
+    })
+    void refuses_a_later_type_by_its_key(String hex, String type) {
+        assertThatThrownBy(() -> ReadSnapshot.of(bytes(hex))).hasMessageEndingWith("key 'k' of database 0, " + type);
+    }
+
     @Test
     void reads_valkey_9() throws RdbFormatException {
         assertThat(ReadSnapshot.of(bytes("56414C4B4559303830 FE00 00 01 6B 01 76 FF 0000000000000000"))
@@ -195,7 +227,7 @@ final class RdbReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"REDIS0000", "REDIS0013", "REDIS9999", "REDISxxxx", "VALKEY011", "VALKEY081", "<!DOCTYPE"})
+    @ValueSource(strings = {"REDIS0000", "REDIS0015", "REDIS9999", "REDISxxxx", "VALKEY011", "VALKEY081", "<!DOCTYPE"})
     void refuses_a_version_that_it_does_not_know(String magic) {
         byte[] file = magic.getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         assertThatThrownBy(() -> ReadSnapshot.of(file))

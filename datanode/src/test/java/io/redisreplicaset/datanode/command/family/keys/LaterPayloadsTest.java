@@ -42,7 +42,7 @@ final class LaterPayloadsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {11, 12, VALKEY_9})
+    @ValueSource(ints = {11, 12, 13, 14, VALKEY_9})
     void an_upstream_restores_a_value_of_any_version_that_a_snapshot_may_have(int version) {
         assertThat(fromUpstream(restore(payload(SET_IN_A_LISTPACK, version)))).isNull();
 
@@ -73,7 +73,7 @@ final class LaterPayloadsTest {
         byte[] damaged = payload(SET_IN_A_LISTPACK, 11);
         damaged[damaged.length - 1] ^= 1;
 
-        assertThat(fromUpstream(restore(payload(SET_IN_A_LISTPACK, 13)))).isNotNull();
+        assertThat(fromUpstream(restore(payload(SET_IN_A_LISTPACK, 15)))).isNotNull();
         assertThat(fromUpstream(restore(damaged))).isNotNull();
     }
 

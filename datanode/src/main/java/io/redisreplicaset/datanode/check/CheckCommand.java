@@ -1,0 +1,73 @@
+package io.redisreplicaset.datanode.check;
+
+import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.source.SourceAccess;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+
+/// `rrs-node --check`: its arguments, summary and exit code.
+public final class CheckCommand {
+    public static final String SWITCH = "--check";
+
+    private static final int HAS_FINDINGS = 1;
+    private static final int INCOMPLETE = 2;
+
+    private static final String USAGE = """
+            Usage: rrs-node --check dump.rdb
+                   rrs-node --check redis://[user@]host[:port]
+                   rrs-node --check rediss://[user@]host[:port] [--cacert FILE] [--cert FILE --key FILE]
+
+            Lists what would not carry over from a snapshot or a running server. A server is asked for a
+            full sync, with the password in REDISCLI_AUTH.
+            Exit code: 0 without findings, 1 with findings, 2 if the check could not be completed.""";
+
+    private CheckCommand() {}
+
+    /// @param arguments those after [#SWITCH]
+    /// @return the exit code
+    public static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
+        if (arguments.isEmpty()) {
+            err.println(USAGE);
+            return INCOMPLETE;
+        }
+        String target = arguments.getFirst();
+        List<String> options = arguments.subList(1, arguments.size());
+        Findings findings = new Findings(out);
+        try {
+            long keys = target.contains("://")
+                    ? checkServer(SourceUrl.parse(target, options, environment), findings)
+                    : checkFile(target, options, findings);
+            out.println("Supported keys: " + keys + ". Findings: " + findings.count() + ".");
+            return findings.count() == 0 ? 0 : HAS_FINDINGS;
+        } catch (IOException | RdbFormatException | RespProtocolException | IllegalArgumentException failed) {
+            err.println(Findings.printable("rrs-node: the check is incomplete: " + failed.getMessage()));
+            return INCOMPLETE;
+        }
+    }
+
+    public static String usage() {
+        return USAGE;
+    }
+
+    private static long checkFile(String name, List<String> options, Findings findings)
+            throws IOException, RdbFormatException {
+        if (!options.isEmpty()) {
+            throw new IllegalArgumentException("expected only a file, got also '" + options.getFirst() + "'");
+        }
+        try (InputStream file = new FileInputStream(name)) {
+            return SnapshotCheck.run(file, findings);
+        }
+    }
+
+    private static long checkServer(SourceAccess source, Findings findings) throws IOException, RdbFormatException {
+        try (SourceClient client = SourceClient.open(source)) {
+            CommandStatsCheck.run(client.commandStats(), findings);
+            return SnapshotCheck.run(client.snapshot(), findings);
+        }
+    }
+}

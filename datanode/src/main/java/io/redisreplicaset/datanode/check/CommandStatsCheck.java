@@ -1,0 +1,31 @@
+package io.redisreplicaset.datanode.check;
+
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.regex.Pattern;
+
+/// Finds the commands that a source has run and this server lacks. The statistics do not show options.
+final class CommandStatsCheck {
+    private static final Pattern CALLED = Pattern.compile("(?m)^cmdstat_([^:\\s]+):calls=([1-9]\\d*)");
+
+    private CommandStatsCheck() {}
+
+    /// @param info the reply to `INFO commandstats`
+    static void run(String info, Findings findings) {
+        CommandTable table = AllCommands.table();
+        CALLED.matcher(Ascii.lowerCase(info))
+                .results()
+                .filter(called -> !isKnown(called.group(1), table))
+                .map(called -> "'" + called.group(1) + "' is not supported (calls: " + called.group(2) + ")")
+                .sorted()
+                .forEachOrdered(line -> findings.add(Findings.Kind.COMMAND, line));
+    }
+
+    private static boolean isKnown(String name, CommandTable table) {
+        String[] words = name.split("\\|", 2);
+        CommandSpec spec = table.named(words[0]);
+        return spec != null && (words.length == 1 || spec.subcommands().isEmpty() || spec.subcommand(words[1]) != null);
+    }
+}

@@ -1,0 +1,81 @@
+package io.redisreplicaset.datanode.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests the check of files, and its arguments. `MigrationMatrixIT` checks running servers.
+final class CheckCommandTest {
+    private static final String FIXTURES = "src/test/resources/rdb/";
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private CheckRun check(String records) throws IOException {
+        byte[] rdb = HexFormat.of().parseHex("524544495330303134" + records.replace(" ", ""));
+        return CheckRun.of(Files.write(directory.resolve("dump.rdb"), rdb).toString());
+    }
+
+    @Test
+    void lists_every_finding_and_not_only_the_first() {
+        CheckRun run = CheckRun.of(FIXTURES + "redis-8.8-new-types.rdb");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.lines())
+                .containsExactlyInAnyOrder(
+                        "refused: key 'array' of database 0, an array (type 28)",
+                        "refused: key 'two?lines' of database 0, an array (type 28)",
+                        "refused: key 'vectors' of database 0, a module value of 'vectorset' (type 7)",
+                        "dropped: the IDMP state of key 'once' of database 0; repeated messages are no longer detected",
+                        "dropped: the XNACK marks of key 'jobs' of database 0; the entries stay pending and can be claimed",
+                        "setting: database 20 needs `databases 21` or more",
+                        "Supported keys: 4. Findings: 6.");
+    }
+
+    @Test
+    void a_snapshot_that_carries_over_exits_with_zero() {
+        assertThat(CheckRun.of(FIXTURES + "function.rdb").exitCode()).isZero();
+    }
+
+    @Test
+    void names_a_library_that_does_not_load() throws IOException {
+        String source = HexFormat.of().formatHex("#!lua name=a\nnext_api()".getBytes(UTF_8));
+
+        assertThat(check("F5 17" + source + "FF 0000000000000000").lines().getFirst())
+                .startsWith("refused: function library '#!lua name=a'")
+                .contains("next_api");
+    }
+
+    @Test
+    void a_truncated_snapshot_gets_no_summary() throws IOException {
+        CheckRun run = check("00 016B 0176");
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.lines()).isEmpty();
+        assertThat(run.error()).contains("incomplete", "got the end");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "missing.rdb, missing.rdb",
+        "a.rdb b.rdb, expected only a file",
+        "redis://user:secret@127.0.0.1:0, REDISCLI_AUTH",
+        "redis://127.0.0.1:0 --cacert ca.crt, only rediss://",
+        "rediss://127.0.0.1:0 --cacert, and a file",
+        "rediss://127.0.0.1:0 --cacert missing.crt, missing.crt"
+    })
+    void explains_invalid_arguments(String arguments, String reason) {
+        CheckRun run = CheckRun.of(arguments.split(" ", -1));
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.error()).contains(reason).doesNotContain("secret");
+    }
+}

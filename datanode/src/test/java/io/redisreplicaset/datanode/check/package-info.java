@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.check;
+
+import org.jspecify.annotations.NullMarked;
