@@ -26,7 +26,7 @@ public record OomScores(int master, int replica, int saving) {
         private static int score(String word) throws ConfigException {
             try {
                 int score = Integer.parseInt(word);
-                if (Math.abs(score) <= MAX) {
+                if (score >= -MAX && score <= MAX) {
                     return score;
                 }
             } catch (NumberFormatException notInteger) {

@@ -37,6 +37,7 @@ record CommandLine(
     private static final String USAGE = """
             Usage: rrs-node [redis.conf | -] [--directive value ...]
                    rrs-node --sentinel sentinel.conf [--directive value ...]
+                   rrs-node --check dump.rdb | redis://host:port
                    rrs-node -v | --version
                    rrs-node -h | --help
 

@@ -91,7 +91,7 @@ public final class SentinelCommands {
                 .add(like(ofNode, "role").flags(FAST).runs(this::role))
                 .add(like(ofNode, "publish")
                         .flags(PUBSUB, FAST)
-                        .runs(in -> write(in.reply(), sentinel.get().published(in.text(1), in.text(2)))))
+                        .runs(in -> write(in.reply(), sentinel.get().published(in.text(1), in.losslessText(2)))))
                 .add(sentinelCommand(this::run));
     }
 
@@ -132,7 +132,7 @@ public final class SentinelCommands {
 
     private void run(Invocation in, Subcommand subcommand) {
         List<String> arguments =
-                IntStream.range(2, in.count()).mapToObj(in::text).toList();
+                IntStream.range(2, in.count()).mapToObj(in::losslessText).toList();
         BooleanSupplier isReady = readiness.apply(subcommand, arguments);
         Supplier<RespValue> answer = () -> sentinel.get().answer(subcommand, arguments);
         if (!isReady.getAsBoolean()) {
