@@ -204,7 +204,7 @@ public final class AccessControl {
                 new AclLog.Event(reason, context, object, user),
                 now,
                 ClientLine.of(client, now),
-                settings.whole(Directives.ACL_LOG_MAX_LENGTH));
+                settings.getLong(Directives.ACL_LOG_MAX_LENGTH));
     }
 
     // ------------------------------------------------------------------ files

@@ -208,7 +208,7 @@ public String losslessText(int index) { requireText(index); return request.lossl
     }
 
     /// @throws ErrorReply if the argument is not an integer
-    public long whole(int index) {
+    public long longArgument(int index) {
         if (!request.isLong(index)) {
             throw ErrorReply.notAnInteger();
         }
@@ -216,7 +216,7 @@ public String losslessText(int index) { requireText(index); return request.lossl
     }
 
     /// @throws ErrorReply with `errorText` as its text, if the argument is not an integer from `min` to `max`
-    public long whole(int index, long min, long max, String errorText) {
+    public long longArgument(int index, long min, long max, String errorText) {
         if (!request.isLong(index) || request.asLong(index) < min || request.asLong(index) > max) {
             throw new ErrorReply(errorText);
         }

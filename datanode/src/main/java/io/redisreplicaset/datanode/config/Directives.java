@@ -21,23 +21,23 @@ public final class Directives {
     // Network
     public static final Directive<List<String>> BIND =
             add("bind", null, new ValueType.Words(), List.of("*", "-::*"), Change.LIVE);
-    public static final Directive<Long> PORT = whole("port", 6379, 0, 65535, Change.LIVE);
+    public static final Directive<Long> PORT = integer("port", 6379, 0, 65535, Change.LIVE);
     /// The local address for connections to the upstream; empty lets the OS choose.
     public static final Directive<String> BIND_SOURCE_ADDRESS = text("bind-source-addr", "", Change.LIVE);
-    public static final Directive<Long> TCP_BACKLOG = whole("tcp-backlog", 511, 0, INT_MAX, Change.START);
+    public static final Directive<Long> TCP_BACKLOG = integer("tcp-backlog", 511, 0, INT_MAX, Change.START);
     public static final Directive<String> UNIX_SOCKET = text("unixsocket", "", Change.START);
-    public static final Directive<Long> UNIX_SOCKET_PERMISSIONS = whole("unixsocketperm", 0, 0, 777, Change.START);
-    public static final Directive<Long> TIMEOUT_SECONDS = whole("timeout", 0, 0, INT_MAX, Change.LIVE);
-    public static final Directive<Long> TCP_KEEPALIVE_SECONDS = whole("tcp-keepalive", 300, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> UNIX_SOCKET_PERMISSIONS = integer("unixsocketperm", 0, 0, 777, Change.START);
+    public static final Directive<Long> TIMEOUT_SECONDS = integer("timeout", 0, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> TCP_KEEPALIVE_SECONDS = integer("tcp-keepalive", 300, 0, INT_MAX, Change.LIVE);
     public static final Directive<Boolean> PROTECTED_MODE = yesNo("protected-mode", true, Change.LIVE);
-    public static final Directive<Long> MAX_CLIENTS = whole("maxclients", 10000, 1, 1_000_000, Change.LIVE);
+    public static final Directive<Long> MAX_CLIENTS = integer("maxclients", 10000, 1, 1_000_000, Change.LIVE);
     public static final Directive<Long> PROTO_MAX_BULK_BYTES =
             memory("proto-max-bulk-len", 512 * MB, MB, 2 * GB - 1024, Change.LIVE);
     public static final Directive<Long> CLIENT_QUERY_BUFFER_BYTES =
             memory("client-query-buffer-limit", GB, MB, 2 * GB - 1024, Change.LIVE);
     public static final Directive<OutputLimits> OUTPUT_LIMITS =
             add("client-output-buffer-limit", null, new OutputLimits.Type(), OutputLimits.DEFAULT, Change.LIVE);
-    public static final Directive<Long> IO_THREADS = whole("io-threads", 1, 1, 128, Change.START);
+    public static final Directive<Long> IO_THREADS = integer("io-threads", 1, 1, 128, Change.START);
     public static final Directive<String> TRANSPORT =
             choice("transport", "auto", Change.START, "auto", "epoll", "io_uring", "nio");
 
@@ -49,12 +49,12 @@ public final class Directives {
     public static final Directive<String> LOG_LEVEL =
             choice("loglevel", "notice", Change.LIVE, "debug", "verbose", "notice", "warning", "nothing");
     public static final Directive<String> LOG_FILE = text("logfile", "", Change.START);
-    public static final Directive<Long> DATABASES = whole("databases", 16, 1, 1024, Change.START);
-    public static final Directive<Long> HZ = whole("hz", 10, 1, 500, Change.LIVE);
+    public static final Directive<Long> DATABASES = integer("databases", 16, 1, 1024, Change.START);
+    public static final Directive<Long> HZ = integer("hz", 10, 1, 500, Change.LIVE);
     public static final Directive<String> NOTIFY_EVENTS =
             add("notify-keyspace-events", null, new EventClasses(), "", Change.LIVE);
     public static final Directive<Long> SHUTDOWN_TIMEOUT_SECONDS =
-            whole("shutdown-timeout", 10, 0, INT_MAX, Change.LIVE);
+            integer("shutdown-timeout", 10, 0, INT_MAX, Change.LIVE);
     public static final Directive<SignalOptions> SHUTDOWN_ON_SIGINT =
             add("shutdown-on-sigint", null, new SignalOptions.Type(), SignalOptions.DEFAULT, Change.LIVE);
     public static final Directive<SignalOptions> SHUTDOWN_ON_SIGTERM =
@@ -74,9 +74,9 @@ public final class Directives {
     public static final Directive<Boolean> RDB_COMPRESSION = yesNo("rdbcompression", true, Change.LIVE);
     public static final Directive<Boolean> RDB_CHECKSUM = yesNo("rdbchecksum", true, Change.START);
     public static final Directive<Long> KEY_LOAD_DELAY_MICROS =
-            whole("key-load-delay", 0, Integer.MIN_VALUE, INT_MAX, Change.LIVE);
+            integer("key-load-delay", 0, Integer.MIN_VALUE, INT_MAX, Change.LIVE);
     public static final Directive<Long> RDB_KEY_SAVE_DELAY_MICROS =
-            whole("rdb-key-save-delay", 0, Integer.MIN_VALUE, INT_MAX, Change.LIVE);
+            integer("rdb-key-save-delay", 0, Integer.MIN_VALUE, INT_MAX, Change.LIVE);
     public static final Directive<Long> LOADING_EVENTS_INTERVAL_BYTES =
             memory("loading-process-events-interval-bytes", 2 * MB, KB, INT_MAX, Change.LIVE);
 
@@ -90,7 +90,7 @@ public final class Directives {
             choice("appendfsync", "everysec", Change.LIVE, "everysec", "always", "no");
     public static final Directive<Boolean> NO_FSYNC_ON_REWRITE = yesNo("no-appendfsync-on-rewrite", false, Change.LIVE);
     public static final Directive<Long> AOF_REWRITE_PERCENT =
-            whole("auto-aof-rewrite-percentage", 100, 0, INT_MAX, Change.LIVE);
+            integer("auto-aof-rewrite-percentage", 100, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> AOF_REWRITE_MIN_BYTES =
             memory("auto-aof-rewrite-min-size", 64 * MB, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<Boolean> AOF_LOAD_TRUNCATED = yesNo("aof-load-truncated", true, Change.LIVE);
@@ -118,9 +118,9 @@ public final class Directives {
             replica("announce-port", new ValueType.IntegerRange(0, 65535), 0L);
     public static final Directive<Boolean> REPL_DISKLESS_SYNC = yesNo("repl-diskless-sync", true, Change.LIVE);
     public static final Directive<Long> REPL_DISKLESS_SYNC_DELAY_SECONDS =
-            whole("repl-diskless-sync-delay", 5, 0, INT_MAX, Change.LIVE);
+            integer("repl-diskless-sync-delay", 5, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> REPL_DISKLESS_SYNC_MAX_REPLICAS =
-            whole("repl-diskless-sync-max-replicas", 0, 0, INT_MAX, Change.LIVE);
+            integer("repl-diskless-sync-max-replicas", 0, 0, INT_MAX, Change.LIVE);
     /// `flushdb` and `flush-before-load` act as `disabled`.
     public static final Directive<String> REPL_DISKLESS_LOAD = add(
             "repl-diskless-load",
@@ -136,10 +136,10 @@ public final class Directives {
             new ValueType.IntegerRange(1, INT_MAX),
             10L,
             Change.LIVE);
-    public static final Directive<Long> REPL_TIMEOUT_SECONDS = whole("repl-timeout", 60, 1, INT_MAX, Change.LIVE);
+    public static final Directive<Long> REPL_TIMEOUT_SECONDS = integer("repl-timeout", 60, 1, INT_MAX, Change.LIVE);
     public static final Directive<Long> REPL_BACKLOG_BYTES = memory("repl-backlog-size", MB, 1, 1024 * GB, Change.LIVE);
     public static final Directive<Long> REPL_BACKLOG_TTL_SECONDS =
-            whole("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE, Change.LIVE);
+            integer("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_TO_WRITE = add(
             "min-replicas-to-write", "min-slaves-to-write", new ValueType.IntegerRange(0, INT_MAX), 0L, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_MAX_LAG_SECONDS =
@@ -159,14 +159,14 @@ public final class Directives {
     /// Whether a new user may use all channels or none.
     public static final Directive<String> ACL_PUBSUB_DEFAULT =
             choice("acl-pubsub-default", "resetchannels", Change.LIVE, "allchannels", "resetchannels");
-    public static final Directive<Long> ACL_LOG_MAX_LENGTH = whole("acllog-max-len", 128, 0, 1_000_000, Change.LIVE);
+    public static final Directive<Long> ACL_LOG_MAX_LENGTH = integer("acllog-max-len", 128, 0, 1_000_000, Change.LIVE);
     public static final Directive<String> ENABLE_DEBUG_COMMAND =
             choice("enable-debug-command", "no", Change.START, "yes", "no", "local");
     public static final Directive<String> ENABLE_PROTECTED_CONFIGS =
             choice("enable-protected-configs", "no", Change.START, "yes", "no", "local");
 
     // TLS
-    public static final Directive<Long> TLS_PORT = whole("tls-port", 0, 0, 65535, Change.LIVE);
+    public static final Directive<Long> TLS_PORT = integer("tls-port", 0, 0, 65535, Change.LIVE);
     public static final Directive<Boolean> TLS_REPLICATION = yesNo("tls-replication", false, Change.LIVE);
 
     /// Cluster mode is unsupported, but as in Redis this directive also enables TLS for MIGRATE.
@@ -189,9 +189,9 @@ public final class Directives {
             yesNo("tls-prefer-server-ciphers", false, Change.LIVE);
     public static final Directive<Boolean> TLS_SESSION_CACHING = yesNo("tls-session-caching", true, Change.LIVE);
     public static final Directive<Long> TLS_SESSION_CACHE_SIZE =
-            whole("tls-session-cache-size", 20480, 0, INT_MAX, Change.LIVE);
+            integer("tls-session-cache-size", 20480, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> TLS_SESSION_CACHE_SECONDS =
-            whole("tls-session-cache-timeout", 300, 0, INT_MAX, Change.LIVE);
+            integer("tls-session-cache-timeout", 300, 0, INT_MAX, Change.LIVE);
 
     /// All `tls-*` directives above except `tls-port`.
     public static final List<Directive<?>> TLS_DIRECTIVES = BY_NAME.values().stream()
@@ -215,11 +215,11 @@ public final class Directives {
             "allkeys-random",
             "volatile-ttl",
             "noeviction");
-    public static final Directive<Long> MAX_MEMORY_SAMPLES = whole("maxmemory-samples", 5, 1, INT_MAX, Change.LIVE);
+    public static final Directive<Long> MAX_MEMORY_SAMPLES = integer("maxmemory-samples", 5, 1, INT_MAX, Change.LIVE);
     public static final Directive<Long> EVICTION_TENACITY =
-            whole("maxmemory-eviction-tenacity", 10, 0, 100, Change.LIVE);
-    public static final Directive<Long> LFU_LOG_FACTOR = whole("lfu-log-factor", 10, 0, INT_MAX, Change.LIVE);
-    public static final Directive<Long> LFU_DECAY_MINUTES = whole("lfu-decay-time", 1, 0, INT_MAX, Change.LIVE);
+            integer("maxmemory-eviction-tenacity", 10, 0, 100, Change.LIVE);
+    public static final Directive<Long> LFU_LOG_FACTOR = integer("lfu-log-factor", 10, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> LFU_DECAY_MINUTES = integer("lfu-decay-time", 1, 0, INT_MAX, Change.LIVE);
 
     // Lazy free: these only select UNLINK or DEL for propagation. Large values are always freed incrementally.
     public static final Directive<Boolean> LAZY_EXPIRE = yesNo("lazyfree-lazy-expire", false, Change.LIVE);
@@ -232,7 +232,7 @@ public final class Directives {
     public static final Directive<Long> ZSET_MAX_LISTPACK_ENTRIES = listpackLimit("zset", "entries", 128);
     public static final Directive<Long> ZSET_MAX_LISTPACK_VALUE = listpackLimit("zset", "value", 64);
     public static final Directive<Long> SET_MAX_INTSET_ENTRIES =
-            whole("set-max-intset-entries", 512, 0, INT_MAX, Change.LIVE);
+            integer("set-max-intset-entries", 512, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> LIST_MAX_LISTPACK_SIZE = add(
             "list-max-listpack-size",
             "list-max-ziplist-size",
@@ -242,7 +242,7 @@ public final class Directives {
     public static final Directive<Long> STREAM_NODE_MAX_BYTES =
             memory("stream-node-max-bytes", 4096, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> STREAM_NODE_MAX_ENTRIES =
-            whole("stream-node-max-entries", 100, 0, INT_MAX, Change.LIVE);
+            integer("stream-node-max-entries", 100, 0, INT_MAX, Change.LIVE);
 
     /// Once a script has run this long, other clients get -BUSY replies; 0 disables this.
     public static final Directive<Long> BUSY_REPLY_MILLIS =
@@ -271,17 +271,17 @@ public final class Directives {
 
     /// The latency monitor records events that take at least this long; 0 disables it.
     public static final Directive<Long> LATENCY_THRESHOLD_MILLIS =
-            whole("latency-monitor-threshold", 0, 0, Long.MAX_VALUE, Change.LIVE);
+            integer("latency-monitor-threshold", 0, 0, Long.MAX_VALUE, Change.LIVE);
 
     /// Log the main thread's stack if an event-loop iteration takes this long; 0 disables the watchdog.
-    public static final Directive<Long> WATCHDOG_MILLIS = whole("watchdog-period", 0, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> WATCHDOG_MILLIS = integer("watchdog-period", 0, 0, INT_MAX, Change.LIVE);
 
     /// The maximum number of keys tracked for client-side caching; 0 for no limit.
     public static final Directive<Long> TRACKED_KEYS =
-            whole("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE, Change.LIVE);
+            integer("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE, Change.LIVE);
 
     /// Scales the time budget of the active expire cycle.
-    public static final Directive<Long> EXPIRY_EFFORT = whole("active-expire-effort", 1, 1, 10, Change.LIVE);
+    public static final Directive<Long> EXPIRY_EFFORT = integer("active-expire-effort", 1, 1, 10, Change.LIVE);
 
     /// Shut down gracefully when standard input closes, so that the node does not outlive its supervisor.
     public static final Directive<Boolean> EXIT_WHEN_STDIN_CLOSES =
@@ -303,24 +303,24 @@ public final class Directives {
     public static final Directive<String> REPLICASET_DURABILITY =
             choice("replicaset-durability", "async", Change.START, "async", "quorum", "quorum-fsync");
     public static final Directive<Long> REPLICASET_DETECTION_MILLIS =
-            whole("replicaset-detection-timeout", 2000, 50, 600_000, Change.START);
+            integer("replicaset-detection-timeout", 2000, 50, 600_000, Change.START);
     public static final Directive<String> REPLICASET_ISOLATION =
             choice("replicaset-isolation", "close-writes", Change.START, "close-writes", "keep-writing");
     public static final Directive<Long> REPLICASET_ISOLATION_MILLIS =
-            whole("replicaset-isolation-timeout", 2000, 50, 600_000, Change.START);
+            integer("replicaset-isolation-timeout", 2000, 50, 600_000, Change.START);
     public static final Directive<Long> REPLICASET_BUSY_MILLIS =
-            whole("replicaset-busy-timeout", 30_000, 50, 3_600_000, Change.START);
+            integer("replicaset-busy-timeout", 30_000, 50, 3_600_000, Change.START);
     public static final Directive<Long> REPLICASET_QUORUM_MILLIS =
-            whole("replicaset-quorum-timeout", 5000, 50, 600_000, Change.LIVE);
+            integer("replicaset-quorum-timeout", 5000, 50, 600_000, Change.LIVE);
     /// The port on which every data node connects clients to the current master, by proxy if needed; 0 disables it.
     public static final Directive<Long> REPLICASET_MASTER_PORT =
-            whole("replicaset-master-port", 0, 0, 65535, Change.START);
+            integer("replicaset-master-port", 0, 0, 65535, Change.START);
     /// Whether client connections that this node proxies to the master stay open indefinitely, with no age limit.
     public static final Directive<Boolean> REPLICASET_PROXY_PERSISTENT =
             yesNo("replicaset-proxy-persistent", false, Change.LIVE);
     /// The port for master discovery by Sentinel clients; 0 disables it.
     public static final Directive<Long> REPLICASET_SENTINEL_PORT =
-            whole("replicaset-sentinel-port", 0, 0, 65535, Change.START);
+            integer("replicaset-sentinel-port", 0, 0, 65535, Change.START);
     /// Whether Sentinel replies announce `replicaset-master-port`, whose connections survive a switchover.
     public static final Directive<Boolean> REPLICASET_SENTINEL_ANNOUNCE_MASTER_PORT =
             yesNo("replicaset-sentinel-announce-master-port", false, Change.LIVE);
@@ -328,7 +328,7 @@ public final class Directives {
     public static final Directive<String> REPLICASET_TLS =
             choice("replicaset-tls", "no", Change.START, "no", "allowed", "preferred", "required");
 
-    public static final Directive<Long> ADMIN_PORT = whole("admin-port", 0, 0, 65535, Change.START);
+    public static final Directive<Long> ADMIN_PORT = integer("admin-port", 0, 0, 65535, Change.START);
     public static final Directive<String> ADMIN_BIND = text("admin-bind", "*", Change.START);
 
     static {
@@ -392,7 +392,7 @@ public final class Directives {
         return add(name, null, new ValueType.YesNo(), value, change);
     }
 
-    private static Directive<Long> whole(String name, long value, long min, long max, Change change) {
+    private static Directive<Long> integer(String name, long value, long min, long max, Change change) {
         return add(name, null, new ValueType.IntegerRange(min, max), value, change);
     }
 

@@ -47,7 +47,7 @@ final class IgnoredDirectives {
         cpuList("aof_rewrite_cpulist");
         cpuList("bgsave_cpulist");
         text("ignore-warnings", "");
-        whole("socket-mark-id", 0, 0, 0);
+        integer("socket-mark-id", 0, 0, 0);
     }
 
     /// Directives for features that are always on, such as incremental rehashing, defragmentation and lazy free.
@@ -66,11 +66,11 @@ final class IgnoredDirectives {
     }
 
     private void defragmentation() {
-        whole("active-defrag-cycle-min", 1, 1, 99);
-        whole("active-defrag-cycle-max", 25, 1, 99);
-        whole("active-defrag-threshold-lower", 10, 0, 1000);
-        whole("active-defrag-threshold-upper", 100, 0, 1000);
-        whole("active-defrag-max-scan-fields", 1000, 1, Long.MAX_VALUE);
+        integer("active-defrag-cycle-min", 1, 1, 99);
+        integer("active-defrag-cycle-max", 25, 1, 99);
+        integer("active-defrag-threshold-lower", 10, 0, 1000);
+        integer("active-defrag-threshold-upper", 100, 0, 1000);
+        integer("active-defrag-max-scan-fields", 1000, 1, Long.MAX_VALUE);
         add("active-defrag-ignore-bytes", null, new ValueType.Memory(1, Long.MAX_VALUE), 100 * MB);
     }
 
@@ -89,12 +89,12 @@ final class IgnoredDirectives {
                 "cluster-slave-validity-factor",
                 new ValueType.IntegerRange(0, INT_MAX),
                 10L);
-        whole("cluster-migration-barrier", 1, 0, INT_MAX);
-        whole("cluster-port", 0, 0, 65535);
-        whole("cluster-announce-port", 0, 0, 65535);
-        whole("cluster-announce-bus-port", 0, 0, 65535);
-        whole("cluster-announce-tls-port", 0, 0, 65535);
-        whole("cluster-node-timeout", 15000, 0, Long.MAX_VALUE);
+        integer("cluster-migration-barrier", 1, 0, INT_MAX);
+        integer("cluster-port", 0, 0, 65535);
+        integer("cluster-announce-port", 0, 0, 65535);
+        integer("cluster-announce-bus-port", 0, 0, 65535);
+        integer("cluster-announce-tls-port", 0, 0, 65535);
+        integer("cluster-node-timeout", 15000, 0, Long.MAX_VALUE);
         add("cluster-link-sendbuf-limit", null, new ValueType.Memory(0, Long.MAX_VALUE), 0L);
     }
 
@@ -104,7 +104,7 @@ final class IgnoredDirectives {
     }
 
     private void encodings() {
-        whole("list-compress-depth", 0, 0, INT_MAX);
+        integer("list-compress-depth", 0, 0, INT_MAX);
     }
 
     private void alwaysOn(String name, @Nullable String alias, boolean value) {
@@ -115,7 +115,7 @@ final class IgnoredDirectives {
         add(name, null, new ValueType.YesNo(), value);
     }
 
-    private void whole(String name, long value, long min, long max) {
+    private void integer(String name, long value, long min, long max) {
         add(name, null, new ValueType.IntegerRange(min, max), value);
     }
 

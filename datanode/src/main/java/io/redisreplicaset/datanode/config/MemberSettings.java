@@ -80,7 +80,7 @@ public final class MemberSettings {
 
     /// The `maxmemory` set by the command line or the operator, ignoring any CONFIG SET by a client.
     public long maxMemory() {
-        return configured.whole(MAX_MEMORY);
+        return configured.getLong(MAX_MEMORY);
     }
 
     /// Checks a client's change. The configured value is always accepted.
@@ -113,19 +113,19 @@ public final class MemberSettings {
     private void checkBounds(Directive<?> directive, Settings wanted, long defaultMaxBytes) throws ConfigException {
         long maxBytes = orElse(maxMemory(), defaultMaxBytes);
         if (directive.equals(MAX_MEMORY)) {
-            requireAtMost(maxBytes, orElse(wanted.whole(MAX_MEMORY), defaultMaxBytes));
+            requireAtMost(maxBytes, orElse(wanted.getLong(MAX_MEMORY), defaultMaxBytes));
         } else if (directive.equals(REPL_BACKLOG_BYTES)) {
-            requireAtMost(maxBytes / 2, wanted.whole(REPL_BACKLOG_BYTES));
+            requireAtMost(maxBytes / 2, wanted.getLong(REPL_BACKLOG_BYTES));
         } else if (directive.equals(REPL_PING_PERIOD_SECONDS)) {
-            requireAtMost(configured.whole(REPL_PING_PERIOD_SECONDS), wanted.whole(REPL_PING_PERIOD_SECONDS));
+            requireAtMost(configured.getLong(REPL_PING_PERIOD_SECONDS), wanted.getLong(REPL_PING_PERIOD_SECONDS));
         } else if (directive.equals(REPL_TIMEOUT_SECONDS)) {
-            requireAtLeast(configured.whole(REPL_TIMEOUT_SECONDS), wanted.whole(REPL_TIMEOUT_SECONDS));
+            requireAtLeast(configured.getLong(REPL_TIMEOUT_SECONDS), wanted.getLong(REPL_TIMEOUT_SECONDS));
         } else if (directive.equals(REPL_DISKLESS_SYNC_DELAY_SECONDS)) {
             requireAtMost(
                     Math.max(
-                            configured.whole(REPL_DISKLESS_SYNC_DELAY_SECONDS),
+                            configured.getLong(REPL_DISKLESS_SYNC_DELAY_SECONDS),
                             REPL_DISKLESS_SYNC_DELAY_SECONDS.defaultValue()),
-                    wanted.whole(REPL_DISKLESS_SYNC_DELAY_SECONDS));
+                    wanted.getLong(REPL_DISKLESS_SYNC_DELAY_SECONDS));
         } else if (directive.equals(OUTPUT_LIMITS)) {
             requireNoTighter(
                     configured.get(OUTPUT_LIMITS).replica(),

@@ -57,20 +57,20 @@ public final class Settings {
         return get(directive);
     }
 
-    public long whole(Directive<Long> directive) {
+    public long getLong(Directive<Long> directive) {
         return get(directive);
     }
 
     /// The port that replicas and Sentinels should connect to: `tls-port` if it is set and `tls-replication` is on,
     /// otherwise `port`.
     public int portForPeers() {
-        long tlsPort = whole(Directives.TLS_PORT);
-        return (int) (isOn(Directives.TLS_REPLICATION) && tlsPort != 0 ? tlsPort : whole(Directives.PORT));
+        long tlsPort = getLong(Directives.TLS_PORT);
+        return (int) (isOn(Directives.TLS_REPLICATION) && tlsPort != 0 ? tlsPort : getLong(Directives.PORT));
     }
 
     /// The port that the node reports as its own: the plaintext port if enabled, otherwise the TLS port.
     public long reportedPort() {
-        return whole(Directives.PORT) != 0 ? whole(Directives.PORT) : whole(Directives.TLS_PORT);
+        return getLong(Directives.PORT) != 0 ? getLong(Directives.PORT) : getLong(Directives.TLS_PORT);
     }
 
     public <T> void set(Directive<T> directive, T value) {

@@ -82,10 +82,10 @@ public final class ConfigChanges implements ConfigControl {
         applyAndWatch(memoryUse::configure, Directives.MAX_MEMORY);
         applyAndWatch(this::requireNoReplicaEviction, Directives.REPLICA_IGNORE_MAX_MEMORY);
         applyAndWatch(
-                () -> clientState.invalidations().maxKeys(env.settings().whole(Directives.TRACKED_KEYS)),
+                () -> clientState.invalidations().maxKeys(env.settings().getLong(Directives.TRACKED_KEYS)),
                 Directives.TRACKED_KEYS);
         applyAndWatch(
-                () -> core.diagnostics().latency().configure(env.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS)),
+                () -> core.diagnostics().latency().configure(env.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS)),
                 Directives.LATENCY_THRESHOLD_MILLIS);
         applyAndWatch(
                 this::configureAccessClock,
@@ -103,10 +103,10 @@ public final class ConfigChanges implements ConfigControl {
                 Directives.STREAM_NODE_MAX_BYTES,
                 Directives.STREAM_NODE_MAX_ENTRIES);
         applyAndWatch(
-                () -> core.diagnostics().slowLog().trim(env.settings().whole(Directives.SLOWLOG_MAX_LENGTH)),
+                () -> core.diagnostics().slowLog().trim(env.settings().getLong(Directives.SLOWLOG_MAX_LENGTH)),
                 Directives.SLOWLOG_MAX_LENGTH);
         applyAndWatch(
-                () -> writePath.replyGate().timeoutMillis(env.settings().whole(Directives.REPLICASET_QUORUM_MILLIS)),
+                () -> writePath.replyGate().timeoutMillis(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS)),
                 Directives.REPLICASET_QUORUM_MILLIS);
     }
 
@@ -155,7 +155,7 @@ public final class ConfigChanges implements ConfigControl {
 
     private void requireValueLimitFits() throws ConfigException {
         requireFits(
-                env.settings().whole(Directives.PROTO_MAX_BULK_BYTES),
+                env.settings().getLong(Directives.PROTO_MAX_BULK_BYTES),
                 memoryUse.bufferLimits().valueBytes());
     }
 
@@ -168,9 +168,9 @@ public final class ConfigChanges implements ConfigControl {
     /// Resizes the backlog, and stores the effective size (at least one block) for CONFIG GET.
     private void resizeBacklog() throws ConfigException {
         requireFits(
-                env.settings().whole(Directives.REPL_BACKLOG_BYTES),
+                env.settings().getLong(Directives.REPL_BACKLOG_BYTES),
                 memoryUse.bufferLimits().outputBytes());
-        writePath.stream().capacity(env.settings().whole(Directives.REPL_BACKLOG_BYTES));
+        writePath.stream().capacity(env.settings().getLong(Directives.REPL_BACKLOG_BYTES));
         env.settings().set(Directives.REPL_BACKLOG_BYTES, writePath.stream().capacityBytes());
     }
 
@@ -181,24 +181,24 @@ public final class ConfigChanges implements ConfigControl {
                 .configure(
                         EvictionPolicy.of(env.settings().get(Directives.MAX_MEMORY_POLICY))
                                 .isLfu(),
-                        env.settings().whole(Directives.LFU_LOG_FACTOR),
-                        env.settings().whole(Directives.LFU_DECAY_MINUTES));
+                        env.settings().getLong(Directives.LFU_LOG_FACTOR),
+                        env.settings().getLong(Directives.LFU_DECAY_MINUTES));
     }
 
     /// Applies the encoding limits. Existing values are converted on their next write.
     private void configureEncodings() {
         EncodingLimits limits = dataset.keyspace().values().limits();
         limits.hashes(
-                env.settings().whole(Directives.HASH_MAX_LISTPACK_ENTRIES),
-                env.settings().whole(Directives.HASH_MAX_LISTPACK_VALUE));
-        limits.sets(env.settings().whole(Directives.SET_MAX_INTSET_ENTRIES));
+                env.settings().getLong(Directives.HASH_MAX_LISTPACK_ENTRIES),
+                env.settings().getLong(Directives.HASH_MAX_LISTPACK_VALUE));
+        limits.sets(env.settings().getLong(Directives.SET_MAX_INTSET_ENTRIES));
         limits.sortedSets(
-                env.settings().whole(Directives.ZSET_MAX_LISTPACK_ENTRIES),
-                env.settings().whole(Directives.ZSET_MAX_LISTPACK_VALUE));
-        limits.lists(env.settings().whole(Directives.LIST_MAX_LISTPACK_SIZE));
+                env.settings().getLong(Directives.ZSET_MAX_LISTPACK_ENTRIES),
+                env.settings().getLong(Directives.ZSET_MAX_LISTPACK_VALUE));
+        limits.lists(env.settings().getLong(Directives.LIST_MAX_LISTPACK_SIZE));
         limits.streams(
-                env.settings().whole(Directives.STREAM_NODE_MAX_ENTRIES),
-                env.settings().whole(Directives.STREAM_NODE_MAX_BYTES));
+                env.settings().getLong(Directives.STREAM_NODE_MAX_ENTRIES),
+                env.settings().getLong(Directives.STREAM_NODE_MAX_BYTES));
     }
 
     @Override

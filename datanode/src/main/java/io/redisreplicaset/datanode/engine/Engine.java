@@ -504,7 +504,7 @@ public final class Engine {
         diagnostics.busy().markResponsive(now);
         stampAnnouncements();
         if (now - nextTickNanos >= 0) {
-            nextTickNanos = now + 1_000_000_000L / env.settings().whole(Directives.HZ);
+            nextTickNanos = now + 1_000_000_000L / env.settings().getLong(Directives.HZ);
             tick(now);
         } else if (sweeps.untilNextNanos(now) == 0) {
             sweeps.sweep(now);

@@ -70,7 +70,7 @@ public final class EngineCore {
         env = new Environment(settings, clock, log, random);
         Keyspace keyspace = new Keyspace(
                 memory, new KeyHash(random.nextLong(), random.nextLong()), new SplittableRandom(clock.nanos()), (int)
-                        settings.whole(Directives.DATABASES));
+                        settings.getLong(Directives.DATABASES));
         keyspace.access().now(clock.unixMillis());
         diagnostics = new Diagnostics(
                 new NodeStats(),
@@ -108,7 +108,7 @@ public final class EngineCore {
     private static WritePath newWritePath(
             Environment env, ByteBufAllocator allocator, ClientRegistry clients, DatasetState state) {
         ReplicationStream stream =
-                new ReplicationStream(allocator, env.settings().whole(Directives.REPL_BACKLOG_BYTES));
+                new ReplicationStream(allocator, env.settings().getLong(Directives.REPL_BACKLOG_BYTES));
         ReplyGate replyGate = new ReplyGate();
         AofBuffer aofBuffer =
                 new AofBuffer(env.clock(), replyGate, clients.queryBufferBudget(), state::allowOverwritingFiles);

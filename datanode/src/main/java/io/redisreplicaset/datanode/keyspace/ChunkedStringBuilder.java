@@ -40,7 +40,7 @@ public final class ChunkedStringBuilder {
     }
 
     /// Returns the allocation that holds the complete string, to be stored in the key's record.
-    int whole() {
+    int finish() {
         if (arrived != length) {
             throw new IllegalStateException("only " + arrived + " of " + length + " bytes were received");
         }

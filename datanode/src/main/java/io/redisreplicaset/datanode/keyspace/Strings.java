@@ -74,7 +74,7 @@ public final class Strings {
 
     /// Sets a key to a string that was built from chunks, overwriting any value.
     public StoredKey set(byte[] key, int offset, int length, ChunkedStringBuilder value, long expireAt) {
-        return database.putExternal(key, offset, length, value.whole(), value.length(), expireAt);
+        return database.putExternal(key, offset, length, value.finish(), value.length(), expireAt);
     }
 
     /// Sets a key to an off-heap request argument, without copying it.

@@ -17,7 +17,7 @@ final class CopyOnWriteBlocks {
     private static final int NUMBER_SHIFT = 32;
 
     private static final int UNREACHABLE = 0;
-    private static final int IMAGES_PER_SPAN = Spans.SIZE / SIZE;
+    private static final int COPIES_PER_SPAN = Spans.SIZE / SIZE;
     private static final VarHandle ENTRY = ValueLayout.JAVA_LONG.varHandle();
 
     private final MemorySegment data;
@@ -30,7 +30,7 @@ final class CopyOnWriteBlocks {
     private long budgetBytes;
     private long heldBytes;
     private int nextImage;
-    private int imagesLeft;
+    private int copiesLeft;
 
     CopyOnWriteBlocks(MemorySegment data, MemorySegment directory, Spans spans, SpanTable table) {
         this.data = data;
@@ -69,7 +69,7 @@ final class CopyOnWriteBlocks {
         running = ++last;
         budgetBytes = budget;
         heldBytes = 0;
-        imagesLeft = 0;
+        copiesLeft = 0;
         ENTRY.setOpaque(directory, 0L, (long) running);
         return new SnapshotView(data, directory, running, unitShift);
     }
@@ -99,10 +99,10 @@ final class CopyOnWriteBlocks {
     }
 
     private boolean copyBlock(long block) {
-        if (imagesLeft == 0 && !takeSpan()) {
+        if (copiesLeft == 0 && !takeSpan()) {
             return false;
         }
-        imagesLeft--;
+        copiesLeft--;
         int image = nextImage++;
         MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);
         VarHandle.releaseFence(); // (1) the image is whole before it can be found
@@ -121,7 +121,7 @@ final class CopyOnWriteBlocks {
             table.sizeClass(span, SpanTable.BLOCK_COPIES);
             spans.giveAfterSnapshot(span);
             nextImage = span << (Spans.SHIFT - SHIFT);
-            imagesLeft = IMAGES_PER_SPAN;
+            copiesLeft = COPIES_PER_SPAN;
             return true;
         } catch (MemoryRefusedException _) {
             return false;

@@ -24,13 +24,13 @@ public final class MapWriter {
         field(name).bulk(value);
     }
 
-    public void whole(String name, long value) {
+    public void integer(String name, long value) {
         field(name).integer(value);
     }
 
     /// Writes a boolean field as 1 or 0, in both RESP2 and RESP3.
     public void flag(String name, boolean value) {
-        whole(name, value ? 1 : 0);
+        integer(name, value ? 1 : 0);
     }
 
     public void texts(String name, List<String> values) {

@@ -112,7 +112,7 @@ public final class ReplyParser {
     }
 
     private RespValue sequence(int depth) {
-        long count = whole();
+        long count = readLong();
         if (count == -1) {
             return new RespValue.Absent();
         }
@@ -128,12 +128,12 @@ public final class ReplyParser {
     }
 
     private RespValue bulkOrAbsent() {
-        long length = whole();
+        long length = readLong();
         return length == -1 ? new RespValue.Absent() : bulk(length);
     }
 
     private RespValue.Bulk bulk() {
-        return bulk(whole());
+        return bulk(readLong());
     }
 
     private RespValue.Bulk bulk(long length) {
@@ -177,7 +177,7 @@ public final class ReplyParser {
     }
 
     private int count() {
-        return checked(whole());
+        return checked(readLong());
     }
 
     private static int checked(long count) {
@@ -188,9 +188,9 @@ public final class ReplyParser {
         return (int) count;
     }
 
-    private long whole() {
+    private long readLong() {
         int from = at;
-        return whole(from, lineEnd());
+        return readLong(from, lineEnd());
     }
 
     /// Reads an integer. The RESP specification allows a plus sign here, but not in lengths.
@@ -198,10 +198,10 @@ public final class ReplyParser {
         int from = at;
         int lineEnd = lineEnd();
         boolean hasPlus = buffer[from] == '+' && buffer[from + 1] != '-';
-        return whole(hasPlus ? from + 1 : from, lineEnd);
+        return readLong(hasPlus ? from + 1 : from, lineEnd);
     }
 
-    private long whole(int from, int lineEnd) {
+    private long readLong(int from, int lineEnd) {
         if (!DecimalText.isLong(buffer, from, lineEnd - from)) {
             throw new RespProtocolException("expected a whole number, got '"
                     + new String(buffer, from, lineEnd - from, StandardCharsets.UTF_8) + "'");

@@ -40,9 +40,9 @@ final class ReplyReader {
         return switch (type) {
             case '+' -> field("ok", line());
             case '-' -> RedisLibrary.error(meter, line().latin(), true);
-            case ':' -> LuaNumber.of((double) whole());
+            case ':' -> LuaNumber.of((double) readLong());
             case '$' -> bulk();
-            case '*' -> array(whole());
+            case '*' -> array(readLong());
             case '_' -> {
                 line();
                 yield LuaNil.NIL;
@@ -51,10 +51,10 @@ final class ReplyReader {
             case ',' -> field("double", Objects.requireNonNullElse(NumberText.parse(line()), LuaNumber.of(0)));
             case '(' -> field("big_number", line());
             case '=' -> verbatim();
-            case '%' -> map(whole());
-            case '~' -> set(whole());
+            case '%' -> map(readLong());
+            case '~' -> set(readLong());
             case '|' -> {
-                map(whole());
+                map(readLong());
                 yield read();
             }
             default -> throw new IllegalStateException("no reply begins with '" + (char) type + "'");
@@ -82,7 +82,7 @@ final class ReplyReader {
         return line;
     }
 
-    private long whole() {
+    private long readLong() {
         int end = lineEnd();
         long number = DecimalText.parse(bytes, at, end - at);
         at = end + 2;
@@ -90,7 +90,7 @@ final class ReplyReader {
     }
 
     private LuaValue bulk() {
-        int length = (int) whole();
+        int length = (int) readLong();
         return length < 0 ? LuaBoolean.FALSE : text(length);
     }
 
@@ -101,7 +101,7 @@ final class ReplyReader {
     }
 
     private LuaValue verbatim() {
-        String text = text((int) whole()).latin();
+        String text = text((int) readLong()).latin();
         LuaTable parts = field("format", LuaString.of(text.substring(0, 3)));
         parts.set("string", new LuaString(text.substring(4).getBytes(StandardCharsets.ISO_8859_1)));
         return field("verbatim_string", parts);

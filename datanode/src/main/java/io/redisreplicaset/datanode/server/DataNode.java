@@ -206,7 +206,7 @@ final class DataNode {
                         line.sentinel().orElseThrow(),
                         files.directory()));
         sentinelPort = membership
-                .filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0)
+                .filter(_ -> settings.getLong(Directives.REPLICASET_SENTINEL_PORT) != 0)
                 .map(present -> new SentinelPort(
                         core.env().settings(), core.clientState().clients(), present));
         List<EventLoopTask> parts = tasksInRunOrder(
@@ -304,7 +304,7 @@ final class DataNode {
     }
 
     private void watch() {
-        watchdog.period(settings.whole(Directives.WATCHDOG_MILLIS));
+        watchdog.period(settings.getLong(Directives.WATCHDOG_MILLIS));
     }
 
     /// Logs the startup banner. The ports must be bound by now, because Redis's test suite connects when it sees this

@@ -45,9 +45,9 @@ final class Buckets {
     /// Returns the bucket for a hash. One more hash bit is used if the bucket has already been split.
     static long bucketOf(DataReader data, long header, int hash) {
         int buckets = count(data, header);
-        int whole = Integer.highestOneBit(buckets);
-        int number = hash & (2 * whole - 1);
-        return bucket(data, header, number < buckets ? number : number & (whole - 1));
+        int powerOfTwo = Integer.highestOneBit(buckets);
+        int number = hash & (2 * powerOfTwo - 1);
+        return bucket(data, header, number < buckets ? number : number & (powerOfTwo - 1));
     }
 
     static long linkAt(long bucket) {

@@ -289,13 +289,13 @@ public final class LinearHashTable {
     /// @return the next cursor, or 0 when the scan is complete
     public long scan(long cursor, IntConsumer visitor) {
         int buckets = buckets();
-        int whole = Integer.highestOneBit(buckets);
-        int number = (int) cursor & (whole - 1);
+        int powerOfTwo = Integer.highestOneBit(buckets);
+        int number = (int) cursor & (powerOfTwo - 1);
         BucketChain.visit(memory, bucket(number), visitor);
-        if (number + whole < buckets) {
-            BucketChain.visit(memory, bucket(number + whole), visitor);
+        if (number + powerOfTwo < buckets) {
+            BucketChain.visit(memory, bucket(number + powerOfTwo), visitor);
         }
-        return Long.reverse(Long.reverse(cursor | -(long) whole) + 1);
+        return Long.reverse(Long.reverse(cursor | -(long) powerOfTwo) + 1);
     }
 
     /// Returns a uniformly random record, or 0 if the table is empty.

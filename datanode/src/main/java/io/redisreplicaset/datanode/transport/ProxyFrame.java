@@ -71,7 +71,7 @@ public enum ProxyFrame {
             if (message instanceof ByteBuf replies && replies.isReadable()) {
                 ChannelActions.write(ctx, REPLIES.head(replies.readableBytes()));
             }
-            ChannelFuture _ = ctx.write(message instanceof ByteBufHolder whole ? whole.content() : message, promise);
+            ChannelFuture _ = ctx.write(message instanceof ByteBufHolder holder ? holder.content() : message, promise);
         }
     }
 

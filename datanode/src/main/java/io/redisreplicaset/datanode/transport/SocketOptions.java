@@ -26,7 +26,7 @@ public final class SocketOptions {
     private SocketOptions() {}
 
     public static void tune(Channel channel, Settings settings) {
-        tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.whole(Directives.TCP_KEEPALIVE_SECONDS)));
+        tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.getLong(Directives.TCP_KEEPALIVE_SECONDS)));
     }
 
     /// Sets a short TCP keepalive on a connection that proxies a client to the master. A blocked or subscribed

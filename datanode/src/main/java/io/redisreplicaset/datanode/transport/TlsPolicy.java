@@ -24,7 +24,7 @@ public final class TlsPolicy {
 
     /// Whether these settings need a certificate.
     public static boolean isWanted(Settings settings) {
-        return settings.whole(Directives.TLS_PORT) != 0
+        return settings.getLong(Directives.TLS_PORT) != 0
                 || settings.isOn(Directives.TLS_REPLICATION)
                 || settings.isOn(Directives.TLS_CLUSTER)
                 || ReplicaSetTlsMode.of(settings) != ReplicaSetTlsMode.NO;

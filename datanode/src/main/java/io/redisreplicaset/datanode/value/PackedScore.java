@@ -13,9 +13,9 @@ final class PackedScore {
     private PackedScore() {}
 
     static void add(ListpackBatch elements, double score) {
-        long whole = (long) score;
-        if (whole == score && Math.abs(score) <= MAX_EXACT_INTEGER) {
-            elements.add(whole);
+        long truncated = (long) score;
+        if (truncated == score && Math.abs(score) <= MAX_EXACT_INTEGER) {
+            elements.add(truncated);
             return;
         }
         byte[] bytes = new byte[1 + Long.BYTES];

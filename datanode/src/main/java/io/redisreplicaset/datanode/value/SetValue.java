@@ -9,9 +9,9 @@ import java.util.random.RandomGenerator;
 public final class SetValue extends CollectionValue {
     /// The maximum member count and member size of a listpack-encoded set. Up to these, a listpack is smaller than
     /// a hash table and just as fast.
-    private static final int MAX_PACKED = 128;
+    private static final int MAX_LISTPACK_ENTRIES = 128;
 
-    private static final int MAX_PACKED_BYTES = 64;
+    private static final int MAX_LISTPACK_VALUE_BYTES = 64;
 
     SetValue(ValueParts parts, Encoding encoding, int root, Holder holder) {
         super(parts, encoding, root, holder);
@@ -73,7 +73,7 @@ public final class SetValue extends CollectionValue {
             if (listpack.find(member, offset, length, listpack.first(), 0) != 0) {
                 return false;
             }
-            boolean isSmall = length <= MAX_PACKED_BYTES && listpack.size() < MAX_PACKED;
+            boolean isSmall = length <= MAX_LISTPACK_VALUE_BYTES && listpack.size() < MAX_LISTPACK_ENTRIES;
             if (isSmall || !reserveForConversion(listpack)) {
                 listpack.append(parts.elements(1, length).add(member, offset, length));
                 updateRoot(Encoding.SHORT_SET, listpack.reference());
@@ -116,7 +116,7 @@ public final class SetValue extends CollectionValue {
         }
         memory.free(numbers.reference());
         updateRoot(Encoding.SHORT_SET, listpack.reference());
-        if ((next > MAX_PACKED_BYTES || listpack.size() >= MAX_PACKED) && reserveForConversion(listpack)) {
+        if ((next > MAX_LISTPACK_VALUE_BYTES || listpack.size() >= MAX_LISTPACK_ENTRIES) && reserveForConversion(listpack)) {
             becomeTable();
         }
     }

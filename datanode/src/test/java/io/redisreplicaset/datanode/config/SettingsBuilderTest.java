@@ -19,7 +19,7 @@ final class SettingsBuilderTest {
 
     @Test
     void lets_a_later_line_win() throws ConfigException {
-        assertThat(with("port 1", "hz 20", "port 2").whole(Directives.PORT)).isEqualTo(2);
+        assertThat(with("port 1", "hz 20", "port 2").getLong(Directives.PORT)).isEqualTo(2);
     }
 
     @Test
@@ -27,7 +27,7 @@ final class SettingsBuilderTest {
         Settings settings = with("slaveof 10.0.0.1 6379", "slave-priority 5");
 
         assertThat(settings.get(Directives.REPLICA_OF)).isEqualTo(new UpstreamAddress("10.0.0.1", 6379));
-        assertThat(settings.whole(Directives.REPLICA_PRIORITY)).isEqualTo(5);
+        assertThat(settings.getLong(Directives.REPLICA_PRIORITY)).isEqualTo(5);
     }
 
     @Test

@@ -11,7 +11,7 @@ final class SettingsTest {
 
     @Test
     void are_the_defaults_where_nothing_was_given() {
-        assertThat(settings.whole(Directives.HZ)).isEqualTo(10);
+        assertThat(settings.getLong(Directives.HZ)).isEqualTo(10);
         assertThat(settings.isDefault(Directives.HZ)).isTrue();
     }
 
@@ -37,7 +37,7 @@ final class SettingsTest {
     void do_not_change_while_words_are_only_checked() throws ConfigException {
         settings.check(Directives.HZ, List.of("20"));
 
-        assertThat(settings.whole(Directives.HZ)).isEqualTo(10);
+        assertThat(settings.getLong(Directives.HZ)).isEqualTo(10);
     }
 
     @Test
@@ -46,9 +46,9 @@ final class SettingsTest {
         Settings.Change undoAgain = settings.apply(settings.check(Directives.HZ, List.of("30")));
 
         settings.apply(undoAgain);
-        assertThat(settings.whole(Directives.HZ)).isEqualTo(20);
+        assertThat(settings.getLong(Directives.HZ)).isEqualTo(20);
         settings.apply(undo);
-        assertThat(settings.whole(Directives.HZ)).isEqualTo(10);
+        assertThat(settings.getLong(Directives.HZ)).isEqualTo(10);
     }
 
     @Test

@@ -86,7 +86,7 @@ final class ConfigChangesTest {
     void take_everything_back_where_a_reaction_fails() {
         node.config.onChange(Directives.HZ, () -> reactions.add("hz " + value(Directives.HZ)));
         node.config.onChange(Directives.TIMEOUT_SECONDS, () -> {
-            if (node.core.env().settings().whole(Directives.TIMEOUT_SECONDS) == 5) {
+            if (node.core.env().settings().getLong(Directives.TIMEOUT_SECONDS) == 5) {
                 throw new ConfigException("not today");
             }
             reactions.add("timeout " + value(Directives.TIMEOUT_SECONDS));

@@ -113,7 +113,7 @@ public final class FakeEngineDependencies {
 
         @Override
         public boolean lacksGoodReplicas() {
-            return core.env().settings().whole(Directives.MIN_REPLICAS_TO_WRITE) > replicasWithEverything;
+            return core.env().settings().getLong(Directives.MIN_REPLICAS_TO_WRITE) > replicasWithEverything;
         }
 
         @Override

@@ -19,7 +19,7 @@ final class CommandLineTest {
     void takes_words_one_by_one_or_in_one_argument() throws ConfigException {
         Settings settings = parse("--port", "7000", "--save", "60", "5", "--maxmemory-policy 'allkeys-lru'");
 
-        assertThat(settings.whole(Directives.PORT)).isEqualTo(7000);
+        assertThat(settings.getLong(Directives.PORT)).isEqualTo(7000);
         assertThat(settings.get(Directives.SAVE)).containsExactly(new SavePoint(60, 5));
         assertThat(settings.get(Directives.MAX_MEMORY_POLICY)).isEqualTo("allkeys-lru");
     }
@@ -29,7 +29,7 @@ final class CommandLineTest {
         Settings settings = parse("--requirepass", "--port", "--port", "7000");
 
         assertThat(settings.get(Directives.REQUIRE_PASS)).isEqualTo("--port");
-        assertThat(settings.whole(Directives.PORT)).isEqualTo(7000);
+        assertThat(settings.getLong(Directives.PORT)).isEqualTo(7000);
     }
 
     @Test

@@ -46,8 +46,8 @@ final class ConfigFilesTest {
 
         assertThat(settings.get(Directives.MASTER_AUTH)).isEqualTo("pw");
         assertThat(settings.get(Directives.MASTER_USER)).isEqualTo("copier");
-        assertThat(settings.whole(Directives.SLOWLOG_SLOWER_THAN_MICROS)).isEqualTo(5);
-        assertThat(settings.whole(Directives.HASH_MAX_LISTPACK_VALUE)).isEqualTo(1024);
+        assertThat(settings.getLong(Directives.SLOWLOG_SLOWER_THAN_MICROS)).isEqualTo(5);
+        assertThat(settings.getLong(Directives.HASH_MAX_LISTPACK_VALUE)).isEqualTo(1024);
     }
 
     @ParameterizedTest
@@ -84,7 +84,7 @@ final class ConfigFilesTest {
 
     @Test
     void a_byte_order_mark_is_skipped_unless_it_is_that_of_utf16() throws Exception {
-        assertThat(load("\357\273\277hz 20").whole(Directives.HZ)).isEqualTo(20);
+        assertThat(load("\357\273\277hz 20").getLong(Directives.HZ)).isEqualTo(20);
         assertThatThrownBy(() -> load("\377\376h\0z\0")).hasMessageContaining("UTF-16");
     }
 
@@ -96,7 +96,7 @@ final class ConfigFilesTest {
 
         Settings settings = load("include " + directory + "/*.part\ninclude " + directory + "/absent/*.conf");
 
-        assertThat(settings.whole(Directives.HZ)).isEqualTo(30);
-        assertThat(settings.whole(Directives.TIMEOUT_SECONDS)).isEqualTo(5);
+        assertThat(settings.getLong(Directives.HZ)).isEqualTo(30);
+        assertThat(settings.getLong(Directives.TIMEOUT_SECONDS)).isEqualTo(5);
     }
 }

@@ -61,27 +61,27 @@ final class NodeStatusReader {
                 map.text("nodeId"),
                 map.text("runId"),
                 role(map.text("role")),
-                map.whole("epoch", 0),
-                new NodeStatus.Promise(map.whole("promisedEpoch"), map.text("promisedTo", "")),
+                map.integer("epoch", 0),
+                new NodeStatus.Promise(map.integer("promisedEpoch"), map.text("promisedTo", "")),
                 history(map),
                 new NodeStatus.Writes(
-                        map.flag("writesOpen", false), map.flag("paused", false), map.whole("committedEpoch", 0)),
+                        map.flag("writesOpen", false), map.flag("paused", false), map.integer("committedEpoch", 0)),
                 link(map),
                 new NodeStatus.Disk(
                         map.flag("canPromise", true),
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
-                        roundDown(map.whole("savedPercent", 100)),
-                        new DiskSpace(map.whole("diskBytes", 0), Math.clamp(map.whole("diskUsedPercent", 0), 0, 100))),
+                        roundDown(map.integer("savedPercent", 100)),
+                        new DiskSpace(map.integer("diskBytes", 0), Math.clamp(map.integer("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
-                (int) map.whole("priority", DEFAULT_PRIORITY),
+                (int) map.integer("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of(),
                 new NodeStatus.Certificates(
                         map.text("tlsCertificate", ""),
                         map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()),
                 SourceReportReader.read(map),
                 timing(map),
-                new NodeStatus.Memory(map.whole("usedMemory", 0), map.whole("maxMemory", 0), memoryBudget(map)),
+                new NodeStatus.Memory(map.integer("usedMemory", 0), map.integer("maxMemory", 0), memoryBudget(map)),
                 activity(map),
                 Durability.ofDirective(map.text("durability", "")),
                 new RuntimeChanges(
@@ -94,7 +94,7 @@ final class NodeStatusReader {
             return Optional.empty();
         }
         return Optional.of(new NodeStatus.MemoryBudget(
-                map.whole("configuredMaxMemory", 0), map.whole("memoryLimit", 0), map.flag("memoryFull", false)));
+                map.integer("configuredMaxMemory", 0), map.integer("memoryLimit", 0), map.flag("memoryFull", false)));
     }
 
     /// Whether the status reply has the `busyMs` field, which older releases lack.
@@ -107,7 +107,7 @@ final class NodeStatusReader {
     }
 
     private static Activity activity(StatusMap map) throws StatusMap.MissingField {
-        long busyMillis = Math.max(0, map.whole("busyMs", 0));
+        long busyMillis = Math.max(0, map.integer("busyMs", 0));
         // Treat an unknown kind of work as a command, the most restrictive kind.
         Activity.Work work = switch (map.text("busyWith", "")) {
             case "script" -> Activity.Work.KILLABLE_SCRIPT;
@@ -117,14 +117,14 @@ final class NodeStatusReader {
         return new Activity(
                 busyMillis == 0 ? Activity.Work.NONE : work,
                 busyMillis,
-                Math.max(0, map.whole("stalledMs", 0)),
+                Math.max(0, map.integer("stalledMs", 0)),
                 map.text("stallReason", ""));
     }
 
     private static NodeStatus.Timing timing(StatusMap map) throws StatusMap.MissingField {
         if (map.has("heardMasterEpoch")) {
             return new NodeStatus.Timing(
-                    map.whole("heardMasterEpoch"), map.whole("heardMasterMs", -1), map.whole("servingMs", -1));
+                    map.integer("heardMasterEpoch"), map.integer("heardMasterMs", -1), map.integer("servingMs", -1));
         }
         // Older data nodes lack `heardMasterEpoch`, so read the last contact with the master from their peer list. That
         // entry lasts only until the master changes its role or address.
@@ -132,9 +132,9 @@ final class NodeStatusReader {
         for (List<RespReply> row : map.has("peers") ? map.rows("peers") : List.<List<RespReply>>of()) {
             if (row.size() > PEER_EPOCH
                     && StatusMap.text(row.get(PEER_ROLE), "peers").equals(NodeRole.MASTER.word())) {
-                long epoch = StatusMap.whole(row.get(PEER_EPOCH), "peers");
+                long epoch = StatusMap.integer(row.get(PEER_EPOCH), "peers");
                 if (epoch > latest.heardMasterEpoch()) {
-                    latest = new NodeStatus.Timing(epoch, StatusMap.whole(row.get(PEER_HEARD), "peers"), -1);
+                    latest = new NodeStatus.Timing(epoch, StatusMap.integer(row.get(PEER_HEARD), "peers"), -1);
                 }
             }
         }
@@ -143,12 +143,12 @@ final class NodeStatusReader {
 
     private static NodeStatus.History history(StatusMap map) throws StatusMap.MissingField {
         NodeStatus.Marker marker = new NodeStatus.Marker(
-                map.whole("historyEpoch"),
-                map.whole("rootEpoch"),
+                map.integer("historyEpoch"),
+                map.integer("rootEpoch"),
                 map.has("voters") ? map.texts("voters") : List.of(),
-                (int) map.whole("writeQuorum", 0));
+                (int) map.integer("writeQuorum", 0));
         return new NodeStatus.History(
-                marker, map.whole("offset"), map.flag("intact", false), map.flag("empty", false), loadedPercent(map));
+                marker, map.integer("offset"), map.flag("intact", false), map.flag("empty", false), loadedPercent(map));
     }
 
     private static NodeStatus.Link link(StatusMap map) throws StatusMap.MissingField {
@@ -156,13 +156,13 @@ final class NodeStatusReader {
         return new NodeStatus.Link(
                 upstream.isEmpty() ? Optional.empty() : Optional.of(upstream),
                 linkStatus(map.text("linkStatus", LinkStatus.NONE.word())),
-                map.whole("linkDownMs", -1),
+                map.integer("linkDownMs", -1),
                 map.flag("synced", false),
                 map.text("upstreamError", ""));
     }
 
     private static int loadedPercent(StatusMap map) throws StatusMap.MissingField {
-        return roundDown(map.whole("loadedPercent", map.flag("loading", false) ? 0 : 100));
+        return roundDown(map.integer("loadedPercent", map.flag("loading", false) ? 0 : 100));
     }
 
     /// Rounds a percentage down to a multiple of 10, because every change causes a status write.
@@ -180,9 +180,9 @@ final class NodeStatusReader {
                     StatusMap.text(row.get(0), "peers"),
                     StatusMap.text(row.get(1), "peers"),
                     StatusMap.text(row.get(2), "peers"),
-                    StatusMap.whole(row.get(3), "peers") != 0,
-                    StatusMap.whole(row.get(PEER_HEARD), "peers"),
-                    StatusMap.whole(row.get(5), "peers")));
+                    StatusMap.integer(row.get(3), "peers") != 0,
+                    StatusMap.integer(row.get(PEER_HEARD), "peers"),
+                    StatusMap.integer(row.get(5), "peers")));
         }
         return peers;
     }

@@ -25,7 +25,7 @@ final class SourceReportReader {
                 map.text("sourceToken", ""),
                 word(map, "sourceLink", SourceReport.Link.class),
                 map.text("sourceError", ""),
-                roundDown(map.whole("sourceLagMs", 0) / 1000),
+                roundDown(map.integer("sourceLagMs", 0) / 1000),
                 word(map, "cutover", SourceReport.Cutover.class),
                 map.text("cutoverKind", ""),
                 map.text("cutoverNote", ""),

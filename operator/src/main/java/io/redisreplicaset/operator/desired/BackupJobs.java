@@ -68,7 +68,7 @@ public final class BackupJobs {
             container
                     .addToArgs("--tls=" + TlsSetup.DIRECTORY)
                     .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
-            volumes.add(NodePods.whole(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
+            volumes.add(NodePods.secretWithAllKeys(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
         }
         return job(backup, set.getSpec(), container, volumes);
     }

@@ -82,9 +82,9 @@ public final class NodePods {
                 .addToVolumes(
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
                         InternalPasswordFile.volume(set),
-                        whole(NodeContainer.PROFILE_VOLUME, Names.profileSecret(name)));
+                        secretWithAllKeys(NodeContainer.PROFILE_VOLUME, Names.profileSecret(name)));
         if (tls.hasTls()) {
-            builder.addToVolumes(whole(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
+            builder.addToVolumes(secretWithAllKeys(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
         }
         if (spec.podTemplate() != null) {
             PodAdditions.add(builder, spec.podTemplate());
@@ -120,7 +120,7 @@ public final class NodePods {
                 : volume.withNewEmptyDir().endEmptyDir().build();
     }
 
-    static Volume whole(String volume, String secret) {
+    static Volume secretWithAllKeys(String volume, String secret) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()

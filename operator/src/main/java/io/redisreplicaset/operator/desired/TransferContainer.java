@@ -85,7 +85,7 @@ final class TransferContainer {
         }
         // Mark the Secret optional: if it is missing, the container fails with a message instead of staying pending.
         return Optional.ofNullable(s3.secretName())
-                .map(secret -> NodePods.whole(STORE_VOLUME, secret)
+                .map(secret -> NodePods.secretWithAllKeys(STORE_VOLUME, secret)
                         .edit()
                         .editSecret()
                         .withOptional(true)

@@ -196,8 +196,8 @@ final class Election {
         }
         ElectionRule rule = rule(voters);
         boolean allAccountedFor = groups.stream().allMatch(rule::allAreAccountedFor);
-        boolean nobodyElseHoldsMore = view.durability() == Durability.ASYNC && allAccountedFor;
-        Optional<String> lacking = nobodyElseHoldsMore ? rule.lacking(groups) : lacking(rule);
+        boolean noOtherNodeIsAhead = view.durability() == Durability.ASYNC && allAccountedFor;
+        Optional<String> lacking = noOtherNodeIsAhead ? rule.lacking(groups) : lacking(rule);
         if (lacking.isEmpty()
                 && allAreEmpty(voters)
                 && (!allAccountedFor || learnersHoldData() || backupWasNeverCopied())) {

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 /// The options of `rrs local`. All ports are on the loopback address.
 ///
 /// @param file the `RedisReplicaSet` manifest, reloaded whenever it changes
-/// @param folder the data directory
+/// @param directory the data directory
 /// @param masterPort routes to the master
 /// @param replicaPort routes to the replicas
 /// @param firstNodePort the port of node 0; the other nodes use the following ports
@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 /// @param nodeProgram the path of `rrs-node`
 public record LocalOptions(
         Path file,
-        Path folder,
+        Path directory,
         int masterPort,
         int replicaPort,
         int firstNodePort,

@@ -42,8 +42,8 @@ final class LocalRun {
             ports.check();
             SpecFile file = new SpecFile(options.file(), display::printLine);
             RedisReplicaSet set = file.first();
-            try (LocalFolder directory =
-                    LocalFolder.open(options.folder(), set.getMetadata().getName())) {
+            try (LocalDirectory directory =
+                    LocalDirectory.open(options.directory(), set.getMetadata().getName())) {
                 StateFile state = StateFile.open(directory.stateFile(), directory.isNew());
                 ports.awaitFree(
                         set.getSpec().replicas(),
@@ -57,7 +57,7 @@ final class LocalRun {
         }
     }
 
-    private void run(SpecFile file, RedisReplicaSet set, LocalFolder directory, StateFile state)
+    private void run(SpecFile file, RedisReplicaSet set, LocalDirectory directory, StateFile state)
             throws LocalRunException, InterruptedException {
         try (LocalServiceProxy master = LocalServiceProxy.open(options.masterPort(), "--port", TARGET_TIMEOUT);
                 LocalServiceProxy replicas =

@@ -57,7 +57,7 @@ final class LocalSet implements SetRuntime {
     static final String HOST = "127.0.0.1";
 
     private final LocalOptions options;
-    private final LocalFolder directory;
+    private final LocalDirectory directory;
     private final StateFile state;
     private final InstantSource clock;
     private final Consumer<Action.Emit> events;
@@ -93,7 +93,7 @@ final class LocalSet implements SetRuntime {
     LocalSet(
             LocalOptions options,
             RedisReplicaSet set,
-            LocalFolder directory,
+            LocalDirectory directory,
             StateFile state,
             InstantSource clock,
             Proxies proxies,

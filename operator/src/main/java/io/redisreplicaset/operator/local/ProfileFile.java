@@ -51,8 +51,8 @@ final class ProfileFile implements ProfileStore {
     @Override
     public synchronized void store(RuntimeConfig next) {
         try {
-            Path whole = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), ProfileText.of(next));
-            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+            Path temporary = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), ProfileText.of(next));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
             throw new UncheckedIOException(file + " cannot be written: " + PlainReason.of(failed), failed);
         }

@@ -20,7 +20,7 @@
 /// | `LocalRun`, `LocalStop` | the lifecycle of one run; graceful shutdown |
 /// | `LocalSet`, `ReconcileLoop` | the coordinator's runtime; the reconcile thread |
 /// | `SpecFile`, `StateFile` | the user's manifest, reloaded on change; the persisted status |
-/// | `LocalFolder`, `LocalPorts` | the locked data directory; port checks |
+/// | `LocalDirectory`, `LocalPorts` | the locked data directory; port checks |
 /// | [LocalRunException] | an error that the user can fix |
 /// | `NodeProcess`, `RestartBackoff` | supervises one data node; its restart backoff |
 /// | `ReadinessProbe`, `NodeLog` | a node's readiness probe; its log file |

@@ -43,7 +43,7 @@ final class RespReader {
         if (kind != '$') {
             throw new ProtocolException("wanted a snapshot, got " + (char) kind + line);
         }
-        long length = whole(line, "the length of a snapshot");
+        long length = parseInteger(line, "the length of a snapshot");
         if (length <= 0) {
             throw new ProtocolException("the length of a snapshot: wanted 1 or more, got " + length);
         }
@@ -96,7 +96,7 @@ final class RespReader {
     }
 
     private int length(String what, int max) throws IOException {
-        long length = whole(line(), what);
+        long length = parseInteger(line(), what);
         if (length < -1 || length > max) {
             throw new ProtocolException(what + ": wanted -1 to " + max + ", got " + length);
         }
@@ -106,10 +106,10 @@ final class RespReader {
     /// RESP allows a plus sign in an integer reply, but not in a length.
     private static long signed(String text) throws IOException {
         boolean hasPlus = text.startsWith("+") && !text.startsWith("+-");
-        return whole(hasPlus ? text.substring(1) : text, "an integer reply");
+        return parseInteger(hasPlus ? text.substring(1) : text, "an integer reply");
     }
 
-    private static long whole(String text, String what) throws IOException {
+    private static long parseInteger(String text, String what) throws IOException {
         try {
             long number = Long.parseLong(text);
             // Accept only the canonical form: Long.parseLong also allows non-ASCII digits and a plus sign.

@@ -45,16 +45,16 @@ public final class StatusMap {
         return fields.containsKey(name) ? text(name) : ifMissing;
     }
 
-    public long whole(String name) throws MissingField {
-        return whole(field(name, "a whole number"), name);
+    public long integer(String name) throws MissingField {
+        return integer(field(name, "a whole number"), name);
     }
 
-    public long whole(String name, long ifMissing) throws MissingField {
-        return fields.containsKey(name) ? whole(name) : ifMissing;
+    public long integer(String name, long ifMissing) throws MissingField {
+        return fields.containsKey(name) ? integer(name) : ifMissing;
     }
 
     public boolean flag(String name) throws MissingField {
-        return whole(name) != 0;
+        return integer(name) != 0;
     }
 
     public boolean flag(String name, boolean ifMissing) throws MissingField {
@@ -110,7 +110,7 @@ public final class StatusMap {
         };
     }
 
-    public static long whole(RespReply value, String name) throws MissingField {
+    public static long integer(RespReply value, String name) throws MissingField {
         if (value instanceof RespReply.IntegerReply(long number)) {
             return number;
         }

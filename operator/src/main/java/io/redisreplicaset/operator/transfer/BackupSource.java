@@ -87,7 +87,7 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
         try {
             StatusMap status = StatusMap.of(reply);
             return new Seen(
-                    status.text("role"), new HistoryPosition(status.whole("historyEpoch"), status.whole("offset")));
+                    status.text("role"), new HistoryPosition(status.integer("historyEpoch"), status.integer("offset")));
         } catch (StatusMap.MissingField odd) {
             throw new IOException(odd.getMessage(), odd);
         }

@@ -90,7 +90,7 @@ final class NodeStatusReaderTest {
         fields.remove("canPromise");
         assertThat(parsed().canPromise()).isTrue();
 
-        fields.put("canPromise", whole(0));
+        fields.put("canPromise", integer(0));
 
         assertThat(parsed().canPromise()).isFalse();
     }
@@ -173,9 +173,9 @@ final class NodeStatusReaderTest {
     @ParameterizedTest
     @CsvSource({"script, KILLABLE_SCRIPT", "script-write, WRITING_SCRIPT", "command, COMMAND", "defrag, COMMAND"})
     void reads_what_keeps_a_data_node_from_its_work(String word, Activity.Work work) {
-        fields.put("busyMs", whole(2_500));
+        fields.put("busyMs", integer(2_500));
         fields.put("busyWith", text(word));
-        fields.put("stalledMs", whole(2_400));
+        fields.put("stalledMs", integer(2_400));
         fields.put("stallReason", text("a script runs"));
 
         assertThat(parsed().activity()).isEqualTo(new Activity(work, 2_500, 2_400, "a script runs"));
@@ -291,45 +291,45 @@ final class NodeStatusReaderTest {
         fields.put("runId", text("run-7"));
         fields.put("version", text("0.1.0"));
         fields.put("role", text("replica"));
-        fields.put("promisedEpoch", whole(4));
+        fields.put("promisedEpoch", integer(4));
         fields.put("promisedTo", text("operator-1"));
-        fields.put("epoch", whole(3));
-        fields.put("historyEpoch", whole(2));
-        fields.put("rootEpoch", whole(1));
+        fields.put("epoch", integer(3));
+        fields.put("historyEpoch", integer(2));
+        fields.put("rootEpoch", integer(1));
         fields.put("voters", array(text("disk-0"), text("disk-1"), text("disk-2")));
-        fields.put("writeQuorum", whole(2));
-        fields.put("committedEpoch", whole(0));
-        fields.put("committedOffset", whole(0));
+        fields.put("writeQuorum", integer(2));
+        fields.put("committedEpoch", integer(0));
+        fields.put("committedOffset", integer(0));
         fields.put("replid", text("abc"));
         fields.put("replid2", text("000"));
-        fields.put("secondOffset", whole(-1));
-        fields.put("offset", whole(1234567890123L));
-        fields.put("intact", whole(1));
-        fields.put("empty", whole(0));
-        fields.put("loading", whole(1));
-        fields.put("loadedPercent", whole(47));
+        fields.put("secondOffset", integer(-1));
+        fields.put("offset", integer(1234567890123L));
+        fields.put("intact", integer(1));
+        fields.put("empty", integer(0));
+        fields.put("loading", integer(1));
+        fields.put("loadedPercent", integer(47));
         fields.put("upstream", text("10.0.0.1:6379"));
         fields.put("linkStatus", text("up"));
-        fields.put("linkDownMs", whole(-1));
-        fields.put("synced", whole(1));
+        fields.put("linkDownMs", integer(-1));
+        fields.put("synced", integer(1));
         fields.put("upstreamError", text("could not apply 'hset' of its master"));
-        fields.put("writesOpen", whole(0));
-        fields.put("paused", whole(0));
-        fields.put("shuttingDown", whole(0));
-        fields.put("priority", whole(100));
+        fields.put("writesOpen", integer(0));
+        fields.put("paused", integer(0));
+        fields.put("shuttingDown", integer(0));
+        fields.put("priority", integer(100));
         fields.put("durability", text("async"));
-        fields.put("busyMs", whole(0));
+        fields.put("busyMs", integer(0));
         fields.put("busyWith", text(""));
-        fields.put("stalledMs", whole(0));
+        fields.put("stalledMs", integer(0));
         fields.put("stallReason", text(""));
-        fields.put("awaitsDisk", whole(0));
-        fields.put("savedPercent", whole(68));
+        fields.put("awaitsDisk", integer(0));
+        fields.put("savedPercent", integer(68));
         fields.put("replicas", array());
         List<RespReply> silent = new ArrayList<>(peer("cache-2", ""));
         silent.set(1, text("10.0.0.3:6379"));
-        silent.set(3, whole(0));
-        silent.set(4, whole(-1));
-        silent.set(5, whole(0));
+        silent.set(3, integer(0));
+        silent.set(4, integer(-1));
+        silent.set(5, integer(0));
         fields.put("peers", array(row(peer("cache-0", "disk-0")), row(silent)));
         return fields;
     }
@@ -339,11 +339,11 @@ final class NodeStatusReaderTest {
                 text(name),
                 text("10.0.0.1:6379"),
                 text(nodeId),
-                whole(1),
-                whole(12),
-                whole(4),
+                integer(1),
+                integer(12),
+                integer(4),
                 text("master"),
-                whole(4));
+                integer(4));
     }
 
     private static RespReply row(List<RespReply> cells, RespReply... more) {
@@ -356,7 +356,7 @@ final class NodeStatusReaderTest {
         return new RespReply.Bulk(value);
     }
 
-    private static RespReply whole(long value) {
+    private static RespReply integer(long value) {
         return new RespReply.IntegerReply(value);
     }
 

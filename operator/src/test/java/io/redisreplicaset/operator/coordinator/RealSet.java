@@ -130,7 +130,7 @@ final class RealSet {
     private boolean hasExpectedRole(int ordinal, boolean isMaster, long epoch) {
         try {
             StatusMap status = TestNodeClient.status(firstPort + ordinal, RealNode.SET_PASSWORD);
-            boolean isInEpoch = status.whole("historyEpoch") == epoch;
+            boolean isInEpoch = status.integer("historyEpoch") == epoch;
             return isInEpoch
                     && (isMaster
                             ? status.text("role").equals("master") && status.flag("writesOpen")

@@ -39,7 +39,7 @@ final class WritableMasterMonitor {
 
     private void observe(StatusMap status) throws StatusMap.MissingField {
         if (status.text("role").equals("master") && status.flag("writesOpen")) {
-            byEpoch.computeIfAbsent(status.whole("epoch"), _ -> new ConcurrentSkipListSet<>())
+            byEpoch.computeIfAbsent(status.integer("epoch"), _ -> new ConcurrentSkipListSet<>())
                     .add(status.text("name"));
         }
     }

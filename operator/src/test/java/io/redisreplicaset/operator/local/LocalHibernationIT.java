@@ -24,7 +24,7 @@ final class LocalHibernationIT {
         try {
             set.awaitHealthy(3).awaitThat("writes", () -> writer.accepted() > 100);
             assertThat(TestNodeClient.status(set.nodePort(set.master()), set.password())
-                            .whole("diskBytes"))
+                            .integer("diskBytes"))
                     .isPositive();
 
             set.save(spec(true));

@@ -46,7 +46,7 @@ final class StatusMapTest {
     void returns_each_field_by_its_name() throws MissingField {
         assertThat(status().text("name")).isEqualTo("node-0");
         assertThat(status().text("role")).isEqualTo("master");
-        assertThat(status().whole("epoch")).isEqualTo(7);
+        assertThat(status().integer("epoch")).isEqualTo(7);
         assertThat(status().flag("intact")).isTrue();
         assertThat(status().flag("fenced")).isFalse();
         assertThat(status().texts("voters")).containsExactly("node-0", "node-1");
@@ -63,7 +63,7 @@ final class StatusMapTest {
         assertThatThrownBy(() -> status().text("setId"))
                 .isInstanceOf(MissingField.class)
                 .hasMessage("the node's status has no field 'setId' that is text");
-        assertThatThrownBy(() -> status().whole("offset"))
+        assertThatThrownBy(() -> status().integer("offset"))
                 .hasMessage("the node's status has no field 'offset' that is a whole number");
         assertThatThrownBy(() -> status().flag("isolated"))
                 .hasMessage("the node's status has no field 'isolated' that is a whole number");
@@ -79,9 +79,9 @@ final class StatusMapTest {
                 .hasMessage("the node's status has no field 'epoch' that is text");
         assertThatThrownBy(() -> status().text("voters"))
                 .hasMessage("the node's status has no field 'voters' that is text");
-        assertThatThrownBy(() -> status().whole("name"))
+        assertThatThrownBy(() -> status().integer("name"))
                 .hasMessage("the node's status has no field 'name' that is a whole number");
-        assertThatThrownBy(() -> status().whole("upstream"))
+        assertThatThrownBy(() -> status().integer("upstream"))
                 .hasMessage("the node's status has no field 'upstream' that is a whole number");
         assertThatThrownBy(() -> status().texts("peers"))
                 .hasMessage("the node's status has no field 'peers' that is text");

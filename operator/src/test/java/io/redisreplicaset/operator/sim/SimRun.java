@@ -40,7 +40,7 @@ final class SimRun {
     private final FaultMix mix;
     private final Sim sim;
     private final RandomFaults faults;
-    private final Convergence whole;
+    private final Convergence convergence;
     private final long faultNanos;
 
     SimRun(long seed, Mutation mutation) {
@@ -54,7 +54,7 @@ final class SimRun {
         mix = FaultMix.drawn(random.split());
         faultNanos = random.nextLong(10, 30) * VirtualTime.SECOND;
         sim = new Sim(settings, mutation, random.split());
-        whole = new Convergence(sim);
+        convergence = new Convergence(sim);
         sim.randomizeTiming();
         faults = new RandomFaults(sim, mix, random.split());
         sim.faults(faults);
@@ -88,13 +88,13 @@ final class SimRun {
     }
 
     private End recover() {
-        boolean hasConverged = sim.runUntil(whole::isReached, RECOVERABILITY_CHECK_DELAY);
+        boolean hasConverged = sim.runUntil(convergence::isReached, RECOVERABILITY_CHECK_DELAY);
         if (!hasConverged && !new RecoveryOracle(sim).isRecoverable()) {
             return End.BLOCKED;
         }
-        if (!hasConverged && !sim.runUntil(whole::isReached, RECOVERY_TIMEOUT - RECOVERABILITY_CHECK_DELAY)) {
+        if (!hasConverged && !sim.runUntil(convergence::isReached, RECOVERY_TIMEOUT - RECOVERABILITY_CHECK_DELAY)) {
             if (new RecoveryOracle(sim).isRecoverable()) {
-                throw new IllegalStateException("the set does not find back: " + whole.missing());
+                throw new IllegalStateException("the set does not find back: " + convergence.missing());
             }
             return End.BLOCKED;
         }
@@ -104,8 +104,8 @@ final class SimRun {
         }
         sim.users().forEach(SimClient::stop);
         sim.pingsAreOff();
-        if (!sim.runUntil(() -> whole.isReached() && whole.allHoldSameData(), 30 * VirtualTime.SECOND)) {
-            throw new IllegalStateException("the nodes do not come to hold the same: " + whole.missing());
+        if (!sim.runUntil(() -> convergence.isReached() && convergence.allHoldSameData(), 30 * VirtualTime.SECOND)) {
+            throw new IllegalStateException("the nodes do not come to hold the same: " + convergence.missing());
         }
         return End.WHOLE;
     }

@@ -136,12 +136,12 @@ final class AofRewrites {
     }
 
     private boolean hasGrown() {
-        long percent = env.settings().whole(Directives.AOF_REWRITE_PERCENT);
+        long percent = env.settings().getLong(Directives.AOF_REWRITE_PERCENT);
         long bytes = writer.directory().bytes();
         return writer.stage() == Stage.LISTED
                 && aofBuffer.writeError().isEmpty()
                 && percent > 0
-                && bytes > env.settings().whole(Directives.AOF_REWRITE_MIN_BYTES)
+                && bytes > env.settings().getLong(Directives.AOF_REWRITE_MIN_BYTES)
                 && (bytes - baseBytes) * 100 / Math.max(1, baseBytes) >= percent;
     }
 

@@ -53,7 +53,7 @@ public final class ConnectionLimit {
     }
 
     private boolean isReached() {
-        return clientState.clients().size() >= settings.whole(Directives.MAX_CLIENTS);
+        return clientState.clients().size() >= settings.getLong(Directives.MAX_CLIENTS);
     }
 
     /// Frees a slot for a new connection if needed.
@@ -70,7 +70,7 @@ public final class ConnectionLimit {
     /// Near `maxclients`, closes the older half of the unauthenticated connections. Closing many at once keeps a
     /// connection flood from triggering a scan of all clients on every accept.
     private void closeAnonymousIfCrowded() {
-        long crowd = settings.whole(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
+        long crowd = settings.getLong(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
         if (clientState.clients().size() < crowd || !clientState.access().needsLogin()) {
             return;
         }
@@ -91,7 +91,7 @@ public final class ConnectionLimit {
     /// Whether all slots reserved above `maxclients` are in use. The client count alone cannot show this, because
     /// ordinary clients stay connected when `maxclients` is lowered.
     private boolean areReservedSlotsFull() {
-        long all = settings.whole(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
+        long all = settings.getLong(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
         return clientState.clients().size() >= all
                 && clientState.clients().all().stream()
                                 .filter(client -> client.isControl() || overLimitClients.contains(client))

@@ -12,7 +12,7 @@ public final class IdleClients {
     private IdleClients() {}
 
     public static void close(Environment env, ClientRegistry clients) {
-        long timeoutMillis = env.settings().whole(Directives.TIMEOUT_SECONDS) * 1000;
+        long timeoutMillis = env.settings().getLong(Directives.TIMEOUT_SECONDS) * 1000;
         if (timeoutMillis == 0) {
             return;
         }

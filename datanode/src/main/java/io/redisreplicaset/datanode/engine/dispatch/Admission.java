@@ -37,7 +37,7 @@ public final class Admission {
     private final WritePath writePath;
     private final ServerState now;
     private final AccessControl access;
-    private final AofBuffer journal;
+    private final AofBuffer aofBuffer;
     private final BackPressure backPressure;
     private final MemoryUse memoryUse;
     private final MemoryPressure pressure;
@@ -56,7 +56,7 @@ public final class Admission {
         this.writePath = writePath;
         this.now = serverState;
         this.access = access;
-        this.journal = writePath.aofBuffer();
+        this.aofBuffer = writePath.aofBuffer();
         this.backPressure = writePath.backPressure();
         this.memoryUse = memoryLimits.use();
         this.pressure = memoryLimits.pressure();
@@ -211,8 +211,8 @@ public final class Admission {
         if (now.failedToSave()) {
             throw notSaved();
         }
-        if (!journal.writeError().isEmpty()) {
-            throw new ErrorReply("MISCONF Errors writing to the AOF file: " + journal.writeError());
+        if (!aofBuffer.writeError().isEmpty()) {
+            throw new ErrorReply("MISCONF Errors writing to the AOF file: " + aofBuffer.writeError());
         }
     }
 
@@ -306,7 +306,7 @@ public final class Admission {
         if (waitsThroughLoad(client) && needsEndOfLoad(flags)) {
             return true;
         }
-        if ((journal.isCongested() || awaitsReplicas(nowNanos))
+        if ((aofBuffer.isCongested() || awaitsReplicas(nowNanos))
                 && client.kind() == Client.Kind.NORMAL
                 && !client.isRetrying()
                 && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.RUNS_SCRIPT))) {
@@ -354,7 +354,7 @@ public final class Admission {
     /// Whether requests that were postponed by a change of master, an RDB load, or lagging replicas or AOF writes
     /// must keep waiting.
     public boolean parks(long nowNanos) {
-        if (journal.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
+        if (aofBuffer.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
             return true;
         }
         DataGate gate = now.gate();

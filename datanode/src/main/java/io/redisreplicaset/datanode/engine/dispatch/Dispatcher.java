@@ -437,7 +437,7 @@ public final class Dispatcher {
             spec.stats().called(took, tracksLatencies);
             node.latency().commandTook(spec, took, burst.nowMillis);
         }
-        long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
+        long slowMicros = node.settings().getLong(Directives.SLOWLOG_SLOWER_THAN_MICROS);
         boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
         // MIGRATE runs a second time when the other server has answered: it is logged only once.
         if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG) && client.transferred() == null) {
@@ -447,7 +447,7 @@ public final class Dispatcher {
                             request,
                             burst.nowMillis / 1000,
                             took / 1000,
-                            node.settings().whole(Directives.SLOWLOG_MAX_LENGTH));
+                            node.settings().getLong(Directives.SLOWLOG_MAX_LENGTH));
         }
     }
 

@@ -139,7 +139,7 @@ public final class ScriptWatch {
         }
         long ranMillis = NANOSECONDS.toMillis(nowNanos - requestBeganNanos);
         if (nowNanos - servedNanos >= SERVE_EVERY_NANOS) {
-            long thresholdMillis = env.settings().whole(Directives.BUSY_REPLY_MILLIS);
+            long thresholdMillis = env.settings().getLong(Directives.BUSY_REPLY_MILLIS);
             if (thresholdMillis > 0 && nowNanos - beganNanos >= MILLISECONDS.toNanos(thresholdMillis)) {
                 serve(run, Phase.REFUSES_CLIENTS, nowNanos);
             } else if (member != null && ranMillis >= limits.yieldAfterMillis()) {
@@ -206,7 +206,7 @@ public final class ScriptWatch {
             signalledNanos = nowNanos;
         }
         long waitedMillis = NANOSECONDS.toMillis(nowNanos - signalledNanos);
-        long timeoutMillis = env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1000;
+        long timeoutMillis = env.settings().getLong(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1000;
         if (!run.hasWritten() || waitedMillis >= timeoutMillis) {
             return true;
         }

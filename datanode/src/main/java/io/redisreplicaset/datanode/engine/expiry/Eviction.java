@@ -127,9 +127,9 @@ public final class Eviction {
             policy = present;
             pool.clear();
         }
-        int samples = (int) settings.whole(Directives.MAX_MEMORY_SAMPLES);
+        int samples = (int) settings.getLong(Directives.MAX_MEMORY_SAMPLES);
         long began = clock.nanos();
-        long deadline = began + timeBudgetNanos(settings.whole(Directives.EVICTION_TENACITY));
+        long deadline = began + timeBudgetNanos(settings.getLong(Directives.EVICTION_TENACITY));
         boolean found = true;
         do {
             for (int i = 0; i < KEYS_PER_BATCH && found && shouldContinue(); i++) {

@@ -66,7 +66,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     private final Keyspace keyspace;
     private final ServerDeletions deletions;
     private final Propagation propagation;
-    private final AofBuffer journal;
+    private final AofBuffer aofBuffer;
     private final MemoryUse use;
     private final NodeStats stats;
     private final KeyspaceEvents events;
@@ -99,7 +99,7 @@ public final class Expiry implements KeyLookup, InfoSource {
         this.keyspace = keyspace;
         this.deletions = deletions;
         this.propagation = writePath.propagation();
-        this.journal = writePath.aofBuffer();
+        this.aofBuffer = writePath.aofBuffer();
         this.use = memoryUse;
         this.stats = stats;
         this.events = events;
@@ -177,7 +177,7 @@ public final class Expiry implements KeyLookup, InfoSource {
             return lookup == Lookup.WRITE
                     || !deletionsSuspended.getAsBoolean()
                     || propagation.isOpen()
-                    || journal.takesChanges();
+                    || aofBuffer.takesChanges();
         }
         return !deletionsSuspended.getAsBoolean() && hasLazyExpiryBudget(in);
     }
@@ -238,7 +238,7 @@ public final class Expiry implements KeyLookup, InfoSource {
         }
         keysChecked = 0;
         keysExpired = 0;
-        long deadline = clock.nanos() + SWEEP_NANOS * settings.whole(Directives.EXPIRY_EFFORT);
+        long deadline = clock.nanos() + SWEEP_NANOS * settings.getLong(Directives.EXPIRY_EFFORT);
         boolean isCut = sweepUntil(deadline, clock, isLocal);
         stats.recordExpireCycle(keysChecked, keysExpired);
         stats.expireCyclesTimedOut += isCut ? 1 : 0;

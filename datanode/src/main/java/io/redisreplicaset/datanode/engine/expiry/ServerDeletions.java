@@ -28,7 +28,7 @@ public final class ServerDeletions {
     private static final int FIELD_NAMES_BYTES = 64 * 1024;
 
     private final Settings settings;
-    private final AofBuffer journal;
+    private final AofBuffer aofBuffer;
     private final MemoryUse use;
     private final Propagation propagation;
     private final WatchTable watches;
@@ -36,7 +36,7 @@ public final class ServerDeletions {
 
     public ServerDeletions(Settings settings, WritePath writePath, MemoryUse memoryUse, ClientState clientState) {
         this.settings = settings;
-        this.journal = writePath.aofBuffer();
+        this.aofBuffer = writePath.aofBuffer();
         this.use = memoryUse;
         this.propagation = writePath.propagation();
         this.watches = clientState.watches();
@@ -45,7 +45,7 @@ public final class ServerDeletions {
 
     /// Whether optional deletions must pause, because too many earlier ones are still buffered on the heap for the AOF.
     boolean waitForDisk() {
-        return journal.bytes() > use.bufferLimits().valueBytes() / 2;
+        return aofBuffer.bytes() > use.bufferLimits().valueBytes() / 2;
     }
 
     void expired(Database database, StoredKey key) {

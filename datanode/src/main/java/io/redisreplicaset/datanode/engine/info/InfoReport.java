@@ -186,8 +186,8 @@ public final class InfoReport {
                 .add("server_time_usec", env.clock().unixMillis() * 1000)
                 .add("uptime_in_seconds", uptime)
                 .add("uptime_in_days", uptime / 86400)
-                .add("hz", env.settings().whole(Directives.HZ))
-                .add("configured_hz", env.settings().whole(Directives.HZ))
+                .add("hz", env.settings().getLong(Directives.HZ))
+                .add("configured_hz", env.settings().getLong(Directives.HZ))
                 .add("lru_clock", env.clock().unixMillis() / 1000 & LRU_CLOCK)
                 .add("io_threads_active", hasIoThreads() ? 1 : 0);
     }
@@ -199,7 +199,7 @@ public final class InfoReport {
                 clientState.clients().all().stream().filter(Client::isBlocked).count();
         lines.add("connected_clients", clientState.clients().size() - replicas)
                 .add("cluster_connections", 0)
-                .add("maxclients", env.settings().whole(Directives.MAX_CLIENTS))
+                .add("maxclients", env.settings().getLong(Directives.MAX_CLIENTS))
                 .add(
                         "client_recent_max_input_buffer",
                         max(client -> client.connection().inputBytes()))
@@ -364,6 +364,6 @@ public final class InfoReport {
     }
 
     private boolean hasIoThreads() {
-        return env.settings().whole(Directives.IO_THREADS) > 1;
+        return env.settings().getLong(Directives.IO_THREADS) > 1;
     }
 }

@@ -98,7 +98,7 @@ public final class MemoryUse {
 
     /// Applies `maxmemory`; 0 derives it from the memory available to the process.
     public void configure() throws ConfigException {
-        long configured = settings.whole(Directives.MAX_MEMORY);
+        long configured = settings.getLong(Directives.MAX_MEMORY);
         long max = maxOf(memory.capacity());
         if (configured > max && (!budget.isContainer() || budget.maxDataBytes() > max)) {
             throw new ConfigException("this node reserved address space for at most " + max
@@ -119,7 +119,7 @@ public final class MemoryUse {
 
     /// The value of the `maxmemory` directive; 0 if it is not set.
     public long configuredBytes() {
-        return settings.whole(Directives.MAX_MEMORY);
+        return settings.getLong(Directives.MAX_MEMORY);
     }
 
     /// The container's memory limit; 0 without one.
@@ -221,7 +221,7 @@ public final class MemoryUse {
     }
 
     /// A breakdown of the current memory usage.
-    public MemoryUsage usage(Keyspace keyspace, AofBuffer journal) {
+    public MemoryUsage usage(Keyspace keyspace, AofBuffer aofBuffer) {
         boolean hasReplicas = clients.all().stream().anyMatch(Client::isReplica);
         long backlogBytes =
                 hasReplicas ? Math.min(stream.allocatedBytes(), stream.capacityBytes()) : stream.allocatedBytes();
@@ -236,7 +236,7 @@ public final class MemoryUse {
                 backlogBytes,
                 stream.allocatedBytes() - backlogBytes,
                 clientBytes,
-                journal.bytes(),
+                aofBuffer.bytes(),
                 tableBytes,
                 memory.usedBytes(),
                 memory.takenBytes() - memory.detachedBytes(),

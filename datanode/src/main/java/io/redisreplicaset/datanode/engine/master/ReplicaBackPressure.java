@@ -67,7 +67,7 @@ final class ReplicaBackPressure {
                 ? Math.max(commitOffset, writePath.mastership().succession().previousEnd())
                 : writePath.stream().offset();
         long limit = flow.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, pace, nowNanos);
-        long timeoutNanos = MILLISECONDS.toNanos(env.settings().whole(Directives.REPLICASET_QUORUM_MILLIS))
+        long timeoutNanos = MILLISECONDS.toNanos(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS))
                 + writePath.replyGate().extensionNanos(nowNanos);
         writePath
                 .backPressure()

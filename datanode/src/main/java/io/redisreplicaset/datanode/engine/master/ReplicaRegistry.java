@@ -295,7 +295,7 @@ public final class ReplicaRegistry {
     /// Sends keepalives, and disconnects replicas that have timed out or exceed their output buffer limit.
     public void tick(long nowNanos) {
         Settings settings = env.settings();
-        long timeoutNanos = settings.whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
+        long timeoutNanos = settings.getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
         OutputLimitWatch.Limits limits =
                 limits(settings, memoryLimits.use().bufferLimits().outputBytes());
         for (ReplicaPeer peer : List.copyOf(attached)) {
@@ -358,7 +358,7 @@ public final class ReplicaRegistry {
                 limit.hardBytes() == 0 ? limitBytes : Math.min(limit.hardBytes(), limitBytes),
                 limit.softBytes(),
                 limit.softSeconds() * NANOS_PER_SECOND,
-                settings.whole(Directives.REPL_BACKLOG_BYTES));
+                settings.getLong(Directives.REPL_BACKLOG_BYTES));
     }
 
     // ------------------------------------------------------------------ counts
@@ -386,7 +386,7 @@ public final class ReplicaRegistry {
     public int good() {
         return AckLedger.countGood(
                 sessions(),
-                env.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
+                env.settings().getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
                 env.clock().nanos());
     }
 }

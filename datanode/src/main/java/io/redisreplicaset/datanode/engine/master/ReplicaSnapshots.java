@@ -135,8 +135,8 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         Settings settings = env.settings();
         return new Policy(
                 settings.isOn(Directives.REPL_DISKLESS_SYNC),
-                settings.whole(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS) * NANOS_PER_SECOND,
-                settings.whole(Directives.REPL_DISKLESS_SYNC_MAX_REPLICAS));
+                settings.getLong(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS) * NANOS_PER_SECOND,
+                settings.getLong(Directives.REPL_DISKLESS_SYNC_MAX_REPLICAS));
     }
 
     /// Whether no RDB transfer is in progress.

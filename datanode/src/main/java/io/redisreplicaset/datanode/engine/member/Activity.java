@@ -28,9 +28,9 @@ public record Activity(long busyMillis, String busyWith, long stalledMillis, Str
     }
 
     void write(MapWriter fields) {
-        fields.whole("busyMs", busyMillis);
+        fields.integer("busyMs", busyMillis);
         fields.text("busyWith", busyWith);
-        fields.whole("stalledMs", stalledMillis);
+        fields.integer("stalledMs", stalledMillis);
         fields.text("stallReason", stallReason);
     }
 }

@@ -47,7 +47,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         if (absentNanos >= MILLISECONDS.toNanos(limits.yieldAfterMillis())) {
             machine.ports().replication().resetLinkTimeouts();
         }
-        long quorumMillis = settings.whole(Directives.REPLICASET_QUORUM_MILLIS);
+        long quorumMillis = settings.getLong(Directives.REPLICASET_QUORUM_MILLIS);
         if (absentNanos >= MILLISECONDS.toNanos(Math.min(limits.yieldAfterMillis(), quorumMillis / 2))) {
             extendReplyTimeouts(nowNanos);
         }

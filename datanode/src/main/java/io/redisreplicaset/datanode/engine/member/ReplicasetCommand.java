@@ -100,7 +100,7 @@ final class ReplicasetCommand implements MembershipControl {
             case "expect" -> expect(commands, in);
             case "pause" -> {
                 require(in, 4, 4);
-                machine.applyOrThrow(commands.pause(in.text(2), in.whole(3), nowNanos));
+                machine.applyOrThrow(commands.pause(in.text(2), in.longArgument(3), nowNanos));
                 machine.writeStatus(in.reply());
             }
             case "peers" -> {
@@ -158,7 +158,7 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private static long epoch(Invocation in, int index) {
-        return in.whole(
+        return in.longArgument(
                 index, 1, Long.MAX_VALUE - 1, "ERR epoch: expected a positive integer, got '" + in.text(index) + "'");
     }
 
@@ -185,7 +185,7 @@ final class ReplicasetCommand implements MembershipControl {
             throw new ErrorReply(refusal.get());
         }
         // The slots above `maxclients` are reserved for internal connections.
-        if (in.node().clients().size() > settings.whole(Directives.MAX_CLIENTS)) {
+        if (in.node().clients().size() > settings.getLong(Directives.MAX_CLIENTS)) {
             throw new ErrorReply(ConnectionLimit.REFUSAL);
         }
         in.node().access().assignDefaultUser(in.client());
@@ -195,7 +195,7 @@ final class ReplicasetCommand implements MembershipControl {
 
     private void promote(CoordinatorCommands commands, Invocation in) {
         require(in, 7, Integer.MAX_VALUE);
-        int writeQuorum = (int) in.whole(
+        int writeQuorum = (int) in.longArgument(
                 5, 1, Integer.MAX_VALUE, "ERR writeQuorum: expected a positive integer, got '" + in.text(5) + "'");
         List<String> voters = new ArrayList<>();
         for (int i = 6; i < in.count(); i++) {
@@ -237,7 +237,7 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private static int port(Invocation in, int index) {
-        return (int) in.whole(index, 1, 65535, "ERR port: expected 1 to 65535, got '" + in.text(index) + "'");
+        return (int) in.longArgument(index, 1, 65535, "ERR port: expected 1 to 65535, got '" + in.text(index) + "'");
     }
 
     private static List<PeerAddress> peers(Invocation in) {
@@ -258,7 +258,7 @@ final class ReplicasetCommand implements MembershipControl {
 
     private void heartbeat(Invocation in, long nowNanos) {
         require(in, 6, 6);
-        long promised = in.whole(
+        long promised = in.longArgument(
                 5, 0, Long.MAX_VALUE, "ERR promisedEpoch: expected a non-negative integer, got '" + in.text(5) + "'");
         machine.applyOrThrow(machine.membership().heartbeat(in.text(2), promised, nowNanos));
         HeartbeatAnswer answer = machine.membership().heartbeatAnswer();

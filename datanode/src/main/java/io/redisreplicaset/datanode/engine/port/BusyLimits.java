@@ -53,8 +53,8 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
 
     public static BusyLimits of(Settings settings) {
         return new BusyLimits(
-                settings.whole(Directives.REPLICASET_BUSY_MILLIS),
-                settings.whole(Directives.REPLICASET_DETECTION_MILLIS));
+                settings.getLong(Directives.REPLICASET_BUSY_MILLIS),
+                settings.getLong(Directives.REPLICASET_DETECTION_MILLIS));
     }
 
     /// How long a script runs before it first yields to the event loop, in time to renew the master's lease.

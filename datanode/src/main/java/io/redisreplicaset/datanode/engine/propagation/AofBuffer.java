@@ -111,7 +111,7 @@ public final class AofBuffer {
                 allowOverwritingFiles.run();
             }
             if (isOfClient && (holdsReplies || isCongested())) {
-                replies.awaitJournal(position);
+                replies.awaitAof(position);
             }
         }
         gathered.clear();

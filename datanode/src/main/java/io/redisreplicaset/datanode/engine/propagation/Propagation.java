@@ -25,7 +25,7 @@ public final class Propagation {
     private static final int SHARED_BYTES = 64 * 1024;
 
     private final ReplicationStream stream;
-    private final AofBuffer journal;
+    private final AofBuffer aofBuffer;
     private final PropagationBuffer gathered = new PropagationBuffer();
 
     /// The SELECT for the request's first write, which precedes MULTI.
@@ -36,12 +36,12 @@ public final class Propagation {
 
     private BooleanSupplier isClosed = () -> false;
     private boolean skipsReplicas;
-    private boolean skipsJournal;
+    private boolean skipsAof;
     private boolean staysOpen;
     private int changes;
 
-    public Propagation(ReplicationStream stream, AofBuffer journal) {
-        this.journal = journal;
+    public Propagation(ReplicationStream stream, AofBuffer aofBuffer) {
+        this.aofBuffer = aofBuffer;
         this.stream = stream;
     }
 
@@ -51,9 +51,9 @@ public final class Propagation {
     }
 
     /// Suppresses propagation to replicas or the AOF (true suppresses), for a script's `redis.set_repl`.
-    public void suppress(boolean toReplicas, boolean toJournal) {
+    public void suppress(boolean toReplicas, boolean toAof) {
         skipsReplicas = toReplicas;
-        skipsJournal = toJournal;
+        skipsAof = toAof;
     }
 
     /// Sets whether the current request's writes still go to the replication stream although this master was
@@ -80,28 +80,28 @@ public final class Propagation {
     /// The heap that the buffered writes need: the maximum over this node, a replica and an AOF replay.
     public long gatheredBytes() {
         return Math.max(
-                HeapBudget.ofChanges(changes, gathered.bytes()) + journal.gatheredBytes(), journal.replayBytes());
+                HeapBudget.ofChanges(changes, gathered.bytes()) + aofBuffer.gatheredBytes(), aofBuffer.replayBytes());
     }
 
     /// Buffers the command, or its rewritten form, for replication and the AOF.
     public void gather(Invocation in) {
         boolean isOwn = !in.client().isUpstream();
         boolean toStream = isOwn && !skipsReplicas && isOpen();
-        boolean toJournal =
-                journal.takesChanges() && !skipsJournal && !in.spec().has(CommandFlag.PUBSUB);
-        if (!toStream && !toJournal) {
+        boolean toAof =
+                aofBuffer.takesChanges() && !skipsAof && !in.spec().has(CommandFlag.PUBSUB);
+        if (!toStream && !toAof) {
             return;
         }
         int database = in.database().index();
         List<Rewrite> instead =
-                toStream && toJournal ? shared(in) : in.changes().replacements();
+                toStream && toAof ? shared(in) : in.changes().replacements();
         for (int i = 0; i < instead.size(); i++) {
             if (toStream) {
                 select(database);
                 gathered.add(instead.get(i));
             }
-            if (toJournal) {
-                journal.next(database, isOwn).add(instead.get(i));
+            if (toAof) {
+                aofBuffer.next(database, isOwn).add(instead.get(i));
             }
         }
         if (instead.isEmpty() && in.changes().propagatesVerbatim()) {
@@ -114,8 +114,8 @@ public final class Propagation {
                     gathered.addBorrowed(in.request());
                 }
             }
-            if (toJournal) {
-                journal.next(database, isOwn).add(in.request());
+            if (toAof) {
+                aofBuffer.next(database, isOwn).add(in.request());
             }
         }
     }
@@ -139,8 +139,8 @@ public final class Propagation {
             select(database);
             gathered.add(arguments);
         }
-        if (journal.takesChanges()) {
-            journal.next(database, false).add(arguments);
+        if (aofBuffer.takesChanges()) {
+            aofBuffer.next(database, false).add(arguments);
         }
     }
 
@@ -162,7 +162,7 @@ public final class Propagation {
     /// @param separately the writes are independent and need no MULTI/EXEC
     /// @return whether anything was appended
     public boolean commit(boolean separately) {
-        journal.commit(separately);
+        aofBuffer.commit(separately);
         if (changes == 0) {
             return false;
         }

@@ -241,7 +241,7 @@ public final class ReplyGate {
     }
 
     /// Makes later replies wait until the AOF is written up to `position`.
-    void awaitJournal(long position) {
+    void awaitAof(long position) {
         awaitedPosition = position;
     }
 

@@ -214,7 +214,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             target.empty();
             // For a small RDB, make clients wait instead of replying -LOADING. Redis loads this many bytes before it
             // serves any client, so its clients never see that error.
-            if (open.size() < settings.whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
+            if (open.size() < settings.getLong(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
                 target.holdClients();
             }
             loading = loads.load(SnapshotLoad.Mode.inPlace(open.size()), open, new SnapshotLoad.Listener() {});

@@ -77,7 +77,7 @@ public final class UpstreamFollower {
         this.connector = connector;
         this.writer = new UpstreamWriter(env.settings(), stats, membership);
         this.diskErrors = new DiskErrorHold(env.settings(), env.log(), aofBuffer, engine, membership);
-        long detectionMillis = env.settings().whole(Directives.REPLICASET_DETECTION_MILLIS);
+        long detectionMillis = env.settings().getLong(Directives.REPLICASET_DETECTION_MILLIS);
         this.stall = new StreamStall(TimeUnit.MILLISECONDS.toNanos(detectionMillis) / 2);
     }
 
@@ -533,7 +533,7 @@ public final class UpstreamFollower {
 
     public void tick(long nowNanos) {
         if (link.state() != LinkState.NONE) {
-            feed(new LinkEvent.Tick(env.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND));
+            feed(new LinkEvent.Tick(env.settings().getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND));
         }
     }
 

@@ -40,7 +40,7 @@ final class UpstreamWriter {
 
     HandshakeParameters handshakeParameters(UpstreamConnection upstream) {
         Optional<ReplicaHello> hello = membership.hello();
-        long announcedPort = settings.whole(Directives.REPLICA_ANNOUNCE_PORT);
+        long announcedPort = settings.getLong(Directives.REPLICA_ANNOUNCE_PORT);
         return new HandshakeParameters(
                 settings.get(Directives.MASTER_USER),
                 settings.get(Directives.MASTER_AUTH),

@@ -104,9 +104,9 @@ final class Failover {
         boolean isForced = false;
         for (int i = 1; i < in.count(); i++) {
             if (in.is(i, "timeout") && i + 1 < in.count() && timeoutNanos == FailoverRequest.NO_TIMEOUT) {
-                timeoutNanos = timeoutNanos(in.whole(++i));
+                timeoutNanos = timeoutNanos(in.longArgument(++i));
             } else if (in.is(i, "to") && i + 2 < in.count() && target.isEmpty()) {
-                int port = Math.clamp(in.whole(i + 2), 0, Integer.MAX_VALUE);
+                int port = Math.clamp(in.longArgument(i + 2), 0, Integer.MAX_VALUE);
                 target = Optional.of(new FailoverRequest.Address(in.text(i + 1), port));
                 i += 2;
             } else if (in.is(i, "force") && !isForced) {
@@ -246,7 +246,7 @@ final class Failover {
     private boolean hasTakenOver(Invocation in) {
         return lineage.history().id2().isPresent()
                 && in.text(1).equalsIgnoreCase(lineage.secondId())
-                && (in.whole(2) == lineage.history().secondOffset()
+                && (in.longArgument(2) == lineage.history().secondOffset()
                         || in.text(2).equals(grantedOffset));
     }
 }

@@ -398,9 +398,9 @@ public final class Replication
 
     /// `min-replicas-to-write` is not met.
     public boolean lacksGoodReplicas() {
-        long wanted = env.settings().whole(Directives.MIN_REPLICAS_TO_WRITE);
+        long wanted = env.settings().getLong(Directives.MIN_REPLICAS_TO_WRITE);
         return wanted > 0
-                && env.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0
+                && env.settings().getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0
                 && roster.good() < wanted;
     }
 

@@ -75,7 +75,7 @@ final class ReplicationCron {
     }
 
     void trimBacklog() {
-        long backlogBytes = env.settings().whole(Directives.REPL_BACKLOG_BYTES);
+        long backlogBytes = env.settings().getLong(Directives.REPL_BACKLOG_BYTES);
         for (int i = 0; i < TRIMS_PER_TICK; i++) {
             stream.capacity(backlogBytes);
         }
@@ -83,7 +83,7 @@ final class ReplicationCron {
 
     /// On the top-level master, appends a periodic PING, so that all direct and chained replicas know it is alive.
     void ping(long nowNanos) {
-        long period = env.settings().whole(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_PER_SECOND;
+        long period = env.settings().getLong(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_PER_SECOND;
         if (nowNanos - lastPingNanos < period) {
             return;
         }
@@ -98,7 +98,7 @@ final class ReplicationCron {
 
     void endUnusedBacklog(long nowNanos) {
         long ttlNanos = Math.multiplyExact(
-                Math.min(env.settings().whole(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
+                Math.min(env.settings().getLong(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
                 NANOS_PER_SECOND);
         boolean isUnused = ttlNanos > 0
                 && replication.producesStream()

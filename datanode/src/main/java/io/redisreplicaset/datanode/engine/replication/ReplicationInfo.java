@@ -68,8 +68,8 @@ final class ReplicationInfo {
             upstream(lines, now);
         }
         lines.add("connected_slaves", roster.attached().size());
-        if (settings.whole(Directives.MIN_REPLICAS_TO_WRITE) > 0
-                && settings.whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0) {
+        if (settings.getLong(Directives.MIN_REPLICAS_TO_WRITE) > 0
+                && settings.getLong(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0) {
             lines.add("min_slaves_good_slaves", roster.good());
         }
         replicas(lines, now);
@@ -92,7 +92,7 @@ final class ReplicationInfo {
             long down = link.downNanos(nowNanos);
             lines.add("master_link_down_since_seconds", down < 0 ? -1 : down / NANOS_PER_SECOND);
         }
-        lines.add("slave_priority", settings.whole(Directives.REPLICA_PRIORITY))
+        lines.add("slave_priority", settings.getLong(Directives.REPLICA_PRIORITY))
                 .add("slave_read_only", settings.isOn(Directives.REPLICA_READ_ONLY))
                 .add("replica_announced", settings.isOn(Directives.REPLICA_ANNOUNCED));
     }

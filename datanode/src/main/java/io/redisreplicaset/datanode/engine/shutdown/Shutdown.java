@@ -159,7 +159,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         env.log().warning("User requested shutdown...");
         save = how;
         isForced = force;
-        long timeoutNanos = env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L;
+        long timeoutNanos = env.settings().getLong(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L;
         if (withoutWaiting || timeoutNanos == 0 || datasetState.isLoading()) {
             finish();
             return;
@@ -213,7 +213,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
                 case SERVING, GONE -> {}
                 case RELIEF -> {
                     if (timeIsUp || !participants.member().isMaster()) {
-                        catchUp(env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
+                        catchUp(env.settings().getLong(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
                     }
                 }
                 case CATCH_UP -> {

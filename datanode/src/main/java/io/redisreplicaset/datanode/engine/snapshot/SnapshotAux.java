@@ -53,11 +53,11 @@ public final class SnapshotAux {
     /// resuming from an uncertain offset.
     private Optional<ReplicationPosition> position() {
         String id = values.getOrDefault(REPLICATION_ID, "");
-        long offset = whole(OFFSET);
+        long offset = longValue(OFFSET);
         if (!ReplicationId.isWellFormed(id) || offset < 0) {
             return Optional.empty();
         }
-        long database = Math.clamp(whole(STREAM_DATABASE), 0, Integer.MAX_VALUE);
+        long database = Math.clamp(longValue(STREAM_DATABASE), 0, Integer.MAX_VALUE);
         return Optional.of(new ReplicationPosition(new ReplicationId(id), offset, (int) database));
     }
 
@@ -72,15 +72,15 @@ public final class SnapshotAux {
 
     /// The RDB's creation time in Unix seconds; -1 if the field is absent.
     private long createdSeconds() {
-        return whole(CREATED);
+        return longValue(CREATED);
     }
 
     /// Used memory of the server that wrote the RDB, in bytes; -1 if the field is absent.
     private long memoryBytes() {
-        return whole(MEMORY);
+        return longValue(MEMORY);
     }
 
-    private long whole(String name) {
+    private long longValue(String name) {
         byte[] text = values.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8);
         return DecimalText.isLong(text, 0, text.length) ? DecimalText.parse(text, 0, text.length) : -1;
     }

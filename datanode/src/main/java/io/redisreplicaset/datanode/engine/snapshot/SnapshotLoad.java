@@ -148,7 +148,7 @@ public final class SnapshotLoad {
     /// @return the resulting state
     public State runSlice() {
         long deadline = env.clock().nanos() + (mode.isAside ? SLICE_NANOS : SLICE_IN_PLACE_NANOS);
-        long enough = reader.offset() + settings.whole(Directives.LOADING_EVENTS_INTERVAL_BYTES);
+        long enough = reader.offset() + settings.getLong(Directives.LOADING_EVENTS_INTERVAL_BYTES);
         try {
             while (state == State.LOADING
                     && reader.offset() < enough
@@ -256,7 +256,7 @@ public final class SnapshotLoad {
 
     /// The `key-load-delay` setting, which tests use to slow a load down.
     private long keyDelayNanos() {
-        return Math.max(0, settings.whole(Directives.KEY_LOAD_DELAY_MICROS)) * 1000;
+        return Math.max(0, settings.getLong(Directives.KEY_LOAD_DELAY_MICROS)) * 1000;
     }
 
     private void failForMemory() {
@@ -384,8 +384,8 @@ public final class SnapshotLoad {
     /// Load progress in percent. If the RDB's size is unknown, it is estimated from the `used-mem` aux field.
     private int percent() {
         boolean sizeIsKnown = mode.expectedBytes != Mode.UNKNOWN_SIZE;
-        long whole = sizeIsKnown ? mode.expectedBytes : metadata().memoryBytes();
+        long totalBytes = sizeIsKnown ? mode.expectedBytes : metadata().memoryBytes();
         long part = sizeIsKnown ? bytesLoaded() : takenBytes();
-        return whole <= 0 ? 0 : Math.clamp(part * 100 / whole, 0, ALMOST_ALL_PERCENT);
+        return totalBytes <= 0 ? 0 : Math.clamp(part * 100 / totalBytes, 0, ALMOST_ALL_PERCENT);
     }
 }

@@ -257,7 +257,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private long keyDelayNanos() {
-        return Math.max(0, env.settings().whole(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
+        return Math.max(0, env.settings().getLong(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
     }
 
     /// Checks the job's stage: releases the memory snapshot once it is read, and notifies listeners once the job ends.

@@ -119,7 +119,7 @@ public final class Importer implements EventLoopTask {
         }
         // Keep the replicas from timing out while the external source is silent. The keepalive is an epoch marker,
         // because a PING would be counted as part of the source's replication offset.
-        long silenceNanos = env.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
+        long silenceNanos = env.settings().getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
         if (nowNanos - lastGrownNanos > silenceNanos) {
             member.applyEffects(side.reached(side.position().orElseThrow()));
         }

@@ -37,8 +37,8 @@ public record SourceReport(
         text(fields, "sourceToken", token);
         text(fields, "sourceLink", link.state());
         text(fields, "sourceError", link.error());
-        fields.whole("sourceLagBytes", link.lagBytes());
-        fields.whole("sourceLagMs", link.lagMillis());
+        fields.integer("sourceLagBytes", link.lagBytes());
+        fields.integer("sourceLagMs", link.lagMillis());
         text(fields, "cutover", cutover);
         text(fields, "cutoverKind", cutoverKind);
         text(fields, "cutoverNote", cutoverNote);

@@ -43,7 +43,7 @@ final class CheckedByteReader {
 
     /// Reads and verifies the header's 4-byte total length.
     void readOwnLength() throws RdbFormatException {
-        requireSame("the number of bytes", end - start, whole(Integer.BYTES));
+        requireSame("the number of bytes", end - start, signedInteger(Integer.BYTES));
     }
 
     /// Rejects trailing bytes after the last element.
@@ -64,7 +64,7 @@ final class CheckedByteReader {
     }
 
     /// Reads a signed little-endian integer.
-    long whole(int bytes) throws RdbFormatException {
+    long signedInteger(int bytes) throws RdbFormatException {
         require(bytes);
         long number = 0;
         for (int i = bytes - 1; i >= 0; i--) {
@@ -76,7 +76,7 @@ final class CheckedByteReader {
 
     /// Reads a big-endian 32-bit length.
     int bigEndianLength() throws RdbFormatException {
-        return Integer.reverseBytes((int) whole(Integer.BYTES));
+        return Integer.reverseBytes((int) signedInteger(Integer.BYTES));
     }
 
     void string(int length, RdbString into) throws RdbFormatException {

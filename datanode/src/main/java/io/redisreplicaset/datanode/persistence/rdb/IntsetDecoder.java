@@ -10,8 +10,8 @@ final class IntsetDecoder implements CompactEncodingReader {
 
     IntsetDecoder(CheckedByteReader bytes) throws RdbFormatException {
         this.bytes = bytes;
-        this.width = (int) bytes.whole(Integer.BYTES);
-        this.left = Integer.toUnsignedLong((int) bytes.whole(Integer.BYTES));
+        this.width = (int) bytes.signedInteger(Integer.BYTES);
+        this.left = Integer.toUnsignedLong((int) bytes.signedInteger(Integer.BYTES));
         if (width != 2 && width != 4 && width != 8) {
             throw bytes.corrupt("numbers of 2, 4 or 8 bytes", "" + width);
         }
@@ -24,7 +24,7 @@ final class IntsetDecoder implements CompactEncodingReader {
             return false;
         }
         left--;
-        long number = bytes.whole(width);
+        long number = bytes.signedInteger(width);
         if (hasLast && number <= last) {
             throw bytes.corrupt("a number above " + last, "" + number);
         }

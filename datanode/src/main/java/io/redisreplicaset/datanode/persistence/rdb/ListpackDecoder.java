@@ -16,7 +16,7 @@ final class ListpackDecoder implements CompactEncodingReader {
     ListpackDecoder(CheckedByteReader bytes) throws RdbFormatException {
         this.bytes = bytes;
         bytes.readOwnLength();
-        this.declaredCount = bytes.whole(Short.BYTES) & UNKNOWN_COUNT;
+        this.declaredCount = bytes.signedInteger(Short.BYTES) & UNKNOWN_COUNT;
     }
 
     @Override
@@ -57,7 +57,7 @@ final class ListpackDecoder implements CompactEncodingReader {
             bytes.string(length, into);
             size += 1 + length;
         } else if (kind == 0xF0) {
-            int length = (int) bytes.whole(Integer.BYTES);
+            int length = (int) bytes.signedInteger(Integer.BYTES);
             bytes.string(length, into);
             size += Integer.BYTES + length;
         } else {
@@ -68,7 +68,7 @@ final class ListpackDecoder implements CompactEncodingReader {
                 case 0xF4 -> 8;
                 default -> throw bytes.corrupt("an element of a listpack", RdbInput.hex(kind));
             };
-            into.of(bytes.whole(width));
+            into.of(bytes.signedInteger(width));
             size += width;
         }
         return size;

@@ -272,17 +272,17 @@ final class RdbInput {
     }
 
     private boolean beginCompressed() throws RdbFormatException {
-        int packedAt = at + 1;
-        int packedSize = lengthSize(packedAt);
-        if (packedSize > end - packedAt) {
+        int compressedAt = at + 1;
+        int compressedSize = lengthSize(compressedAt);
+        if (compressedSize > end - compressedAt) {
             return false;
         }
-        int unpackedAt = packedAt + packedSize;
+        int unpackedAt = compressedAt + compressedSize;
         int unpackedSize = lengthSize(unpackedAt);
         if (unpackedSize > end - unpackedAt) {
             return false;
         }
-        long packed = lengthAt(packedAt);
+        long packed = lengthAt(compressedAt);
         long unpacked = lengthAt(unpackedAt);
         stringOffset = offset();
         at = unpackedAt + unpackedSize;

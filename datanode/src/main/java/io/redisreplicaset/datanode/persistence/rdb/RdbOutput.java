@@ -129,13 +129,13 @@ final class RdbOutput {
         int bits = Integer.SIZE - Integer.numberOfLeadingZeros(count);
         long failures = failuresInARow[bits];
         boolean isTried = failures < FAILURES_BEFORE_SAMPLING || failures % SAMPLE_INTERVAL == 0;
-        boolean isPacked = isTried && lzf.compress(bytes, offset, count);
-        failuresInARow[bits] = isPacked && lzf.length() <= count - count / MIN_SAVING_DIVISOR ? 0 : failures + 1;
-        return isPacked;
+        boolean isCompressed = isTried && lzf.compress(bytes, offset, count);
+        failuresInARow[bits] = isCompressed && lzf.length() <= count - count / MIN_SAVING_DIVISOR ? 0 : failures + 1;
+        return isCompressed;
     }
 
     /// Writes an integer as an RDB string.
-    void whole(long number) {
+    void integerString(long number) {
         if (number == (int) number) {
             int32((int) number);
             return;

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 /// Builds a stream during loading. The stream is stored under its key only once it is complete.
 ///
 /// @param offset supplies the input offset for error messages
-/// @param whole stores the completed stream
-public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completion whole) implements RdbVisitor.Stream {
+/// @param onComplete stores the completed stream
+public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completion onComplete) implements RdbVisitor.Stream {
     /// Called when the stream is complete.
     @FunctionalInterface
     public interface Completion {
@@ -66,6 +66,6 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
     @Override
     public void end() throws RdbFormatException {
         require(filler.end(), "a consumer for each pending entry", "one without");
-        whole.enter();
+        onComplete.enter();
     }
 }

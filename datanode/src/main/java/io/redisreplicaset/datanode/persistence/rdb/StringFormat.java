@@ -11,7 +11,7 @@ final class StringFormat {
 
     static @Nullable ValueContinuation write(StoredString value, RdbOutput out) {
         if (value.isNumber()) {
-            out.whole(value.number());
+            out.integerString(value.number());
             return null;
         }
         return writeBytes(value, out);

@@ -18,8 +18,8 @@ final class ZiplistDecoder implements CompactEncodingReader {
     ZiplistDecoder(CheckedByteReader bytes) throws RdbFormatException {
         this.bytes = bytes;
         bytes.readOwnLength();
-        this.declaredTailOffset = bytes.whole(Integer.BYTES);
-        this.declaredCount = bytes.whole(Short.BYTES) & UNKNOWN_COUNT;
+        this.declaredTailOffset = bytes.signedInteger(Integer.BYTES);
+        this.declaredCount = bytes.signedInteger(Short.BYTES) & UNKNOWN_COUNT;
     }
 
     @Override
@@ -35,7 +35,7 @@ final class ZiplistDecoder implements CompactEncodingReader {
             return false;
         }
         if (lengthBefore == LONG_LENGTH_BEFORE) {
-            lengthBefore = bytes.whole(Integer.BYTES);
+            lengthBefore = bytes.signedInteger(Integer.BYTES);
         }
         bytes.requireSame("the length of the element before", at - lastAt, lengthBefore);
         lastAt = at;
@@ -52,11 +52,11 @@ final class ZiplistDecoder implements CompactEncodingReader {
 
     private long number(int kind) throws RdbFormatException {
         return switch (kind) {
-            case 0xC0 -> bytes.whole(2);
-            case 0xD0 -> bytes.whole(4);
-            case 0xE0 -> bytes.whole(8);
-            case 0xF0 -> bytes.whole(3);
-            case 0xFE -> bytes.whole(1);
+            case 0xC0 -> bytes.signedInteger(2);
+            case 0xD0 -> bytes.signedInteger(4);
+            case 0xE0 -> bytes.signedInteger(8);
+            case 0xF0 -> bytes.signedInteger(3);
+            case 0xFE -> bytes.signedInteger(1);
             default -> {
                 if (kind < 0xF1 || kind > 0xFD) {
                     throw bytes.corrupt("an element of a ziplist", RdbInput.hex(kind));

@@ -29,7 +29,7 @@ final class ZipmapDecoder implements CompactEncodingReader {
             return false;
         }
         if (length == LONG_LENGTH) {
-            length = (int) bytes.whole(Integer.BYTES);
+            length = (int) bytes.signedInteger(Integer.BYTES);
         }
         int unused = isValue ? bytes.unsigned() : 0;
         bytes.string(length, into);

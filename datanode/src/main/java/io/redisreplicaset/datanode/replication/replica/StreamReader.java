@@ -160,7 +160,7 @@ public final class StreamReader {
     /// @return the end of the bytes reported as applied, or -1 if all input must be discarded
     private int run(byte[] buffer, int reported, int at, int to, Applier applier) {
         int reportedTo = reported;
-        int whole = reported;
+        int completeEnd = reported;
         runEnd = at;
         int prefetchedTo = at;
         while (runEnd < to) {
@@ -169,7 +169,7 @@ public final class StreamReader {
                     break;
                 }
             } catch (RespProtocolException broken) {
-                stop(applier, buffer, reportedTo, whole);
+                stop(applier, buffer, reportedTo, completeEnd);
                 throw broken;
             }
             if (runEnd >= prefetchedTo) {
@@ -179,42 +179,42 @@ public final class StreamReader {
             runEnd += parser.consumed();
             After after = applier.run(parser.request());
             if (after == After.STOP) {
-                stop(applier, buffer, reportedTo, whole);
+                stop(applier, buffer, reportedTo, completeEnd);
                 return -1;
             }
             if (parser.request().hasOffHeap()) {
                 boolean shouldContinue =
-                        whole == reportedTo || reportApplied(applier, buffer, reportedTo, whole - reportedTo);
-                setAside.append(buffer, whole, start - whole);
+                        completeEnd == reportedTo || reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
+                setAside.append(buffer, completeEnd, start - completeEnd);
                 if (!shouldContinue || !passOffHeapRequest(applier, after)) {
                     reset();
                     return -1;
                 }
                 parser.releaseRequest();
                 reportedTo = runEnd;
-                whole = runEnd;
+                completeEnd = runEnd;
                 continue;
             }
             if (after != After.OPEN) {
-                whole = runEnd;
+                completeEnd = runEnd;
             }
             if (after == After.COMPLETE_REPORT_NOW || after == After.OUT_OF_BAND) {
                 boolean shouldContinue =
                         start == reportedTo || reportApplied(applier, buffer, reportedTo, start - reportedTo);
                 if (!shouldContinue
                         || (after == After.COMPLETE_REPORT_NOW
-                                && !applier.appliedAlone(buffer, start, whole - start))) {
+                                && !applier.appliedAlone(buffer, start, completeEnd - start))) {
                     reset();
                     return -1;
                 }
-                reportedTo = whole;
+                reportedTo = completeEnd;
             }
         }
-        if (whole > reportedTo && !reportApplied(applier, buffer, reportedTo, whole - reportedTo)) {
+        if (completeEnd > reportedTo && !reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo)) {
             reset();
             return -1;
         }
-        return whole;
+        return completeEnd;
     }
 
     /// Reports a request with off-heap arguments as applied, or buffers it if a transaction is open. Its bytes are
@@ -239,9 +239,9 @@ public final class StreamReader {
 
     /// Stops executing, but first reports the requests that have run. Otherwise they would be applied again after a
     /// reconnect.
-    private void stop(Applier applier, byte[] buffer, int reportedTo, int whole) {
-        if (whole > reportedTo) {
-            boolean _ = reportApplied(applier, buffer, reportedTo, whole - reportedTo);
+    private void stop(Applier applier, byte[] buffer, int reportedTo, int completeEnd) {
+        if (completeEnd > reportedTo) {
+            boolean _ = reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
         }
         reset();
     }

@@ -69,7 +69,7 @@ final class BaseLibrary {
     }
 
     private static LuaValue[] error(Call call) {
-        long level = call.whole(2, 1);
+        long level = call.integer(2, 1);
         LuaString text = Call.text(call.get(1));
         if (text == null || level <= 0) {
             throw new LuaError(call.get(1));
@@ -103,7 +103,7 @@ final class BaseLibrary {
     }
 
     private static LuaValue[] ipairsNext(Call call) {
-        int place = (int) call.whole(2) + 1;
+        int place = (int) call.integer(2) + 1;
         LuaValue value = call.table(1).get(place);
         return value.isNil() ? Call.results(LuaNil.NIL) : Call.results(LuaNumber.of(place), value);
     }
@@ -142,7 +142,7 @@ final class BaseLibrary {
         if (call.get(1) instanceof LuaString sign && sign.length() > 0 && sign.at(0) == '#') {
             return Call.result(call.count() - 1);
         }
-        int index = (int) call.whole(1);
+        int index = (int) call.integer(1);
         int from = index < 0 ? call.count() + index + 1 : index + 1;
         if (index == 0 || from < 2) {
             throw call.badArgument(1, "index out of range");
@@ -152,8 +152,8 @@ final class BaseLibrary {
 
     private static LuaValue[] unpack(Call call) {
         LuaTable table = call.table(1);
-        long from = (int) call.whole(2, 1);
-        long to = (int) call.whole(3, table.length());
+        long from = (int) call.integer(2, 1);
+        long to = (int) call.integer(3, table.length());
         if (from > to) {
             return Call.nothing();
         }
@@ -171,7 +171,7 @@ final class BaseLibrary {
     // ------------------------------------------------------------------ numbers and text
 
     private static LuaValue[] toNumber(Call call) {
-        long base = call.whole(2, 10);
+        long base = call.integer(2, 10);
         if (base == 10) {
             LuaNumber number = switch (call.any(1)) {
                 case LuaNumber known -> known;

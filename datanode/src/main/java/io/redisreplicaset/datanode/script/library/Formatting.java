@@ -66,8 +66,8 @@ final class Formatting {
         int kind = character();
         at++;
         switch (kind) {
-            case 'c' -> result.add(padded(String.valueOf((char) (call.whole(argument) & 0xFF))));
-            case 'd', 'i' -> result.add(whole(call.whole(argument)));
+            case 'c' -> result.add(padded(String.valueOf((char) (call.integer(argument) & 0xFF))));
+            case 'd', 'i' -> result.add(formatInteger(call.integer(argument)));
             case 'o', 'u', 'x', 'X' -> result.add(unsigned(kind, unsigned(call.number(argument))));
             case 'e', 'E', 'f', 'g', 'G' -> result.add(decimal(kind, call.number(argument)));
             case 'q' -> quote(call.string(argument));
@@ -118,7 +118,7 @@ final class Formatting {
         return number >= 0x1p63 ? LuaNumber.asLong(number - 0x1p63) ^ Long.MIN_VALUE : LuaNumber.asLong(number);
     }
 
-    private String whole(long number) {
+    private String formatInteger(long number) {
         String digits = Long.toString(number);
         return number < 0 ? signed("-", filled(digits.substring(1), number)) : signed(plus(), filled(digits, number));
     }

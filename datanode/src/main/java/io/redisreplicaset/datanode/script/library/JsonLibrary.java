@@ -111,7 +111,7 @@ final class JsonLibrary {
         if (call.isAbsent(index)) {
             return present;
         }
-        long wanted = call.whole(index);
+        long wanted = call.integer(index);
         if (wanted < min || wanted > max) {
             throw call.badArgument(index, "expected integer between " + min + " and " + max);
         }

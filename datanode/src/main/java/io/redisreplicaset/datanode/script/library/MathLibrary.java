@@ -105,7 +105,7 @@ final class MathLibrary {
     }
 
     private LuaValue[] seed(Call call) {
-        random = seeded((int) call.whole(1));
+        random = seeded((int) call.integer(1));
         return Call.nothing();
     }
 
@@ -121,15 +121,15 @@ final class MathLibrary {
                 yield Call.result(drawn);
             }
             case 1 -> {
-                int max = (int) call.whole(1);
+                int max = (int) call.integer(1);
                 if (max < 1) {
                     throw call.badArgument(1, "interval is empty");
                 }
                 yield Call.result(Math.floor(drawn * max) + 1);
             }
             case 2 -> {
-                int min = (int) call.whole(1);
-                int max = (int) call.whole(2);
+                int min = (int) call.integer(1);
+                int max = (int) call.integer(2);
                 if (min > max) {
                     throw call.badArgument(2, "interval is empty");
                 }

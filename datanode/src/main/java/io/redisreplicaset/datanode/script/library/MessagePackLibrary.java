@@ -26,10 +26,10 @@ final class MessagePackLibrary {
         Library.named(machine, "cmsgpack")
                 .add("pack", MessagePackLibrary::pack)
                 .add("unpack", call -> MessagePackReader.read(call, 0, 0))
-                .add("unpack_one", call -> MessagePackReader.read(call, 1, (int) call.whole(2, 0)))
+                .add("unpack_one", call -> MessagePackReader.read(call, 1, (int) call.integer(2, 0)))
                 .add("unpack_limit", call -> {
-                    int limit = (int) call.whole(2);
-                    return MessagePackReader.read(call, limit, (int) call.whole(3, 0));
+                    int limit = (int) call.integer(2);
+                    return MessagePackReader.read(call, limit, (int) call.integer(3, 0));
                 })
                 .add("_NAME", "cmsgpack")
                 .add("_VERSION", "lua-cmsgpack 0.4.0")

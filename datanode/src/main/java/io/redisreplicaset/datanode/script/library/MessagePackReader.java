@@ -69,7 +69,7 @@ final class MessagePackReader {
         }
     }
 
-    private static LuaNumber whole(long number) {
+    private static LuaNumber ofInteger(long number) {
         return LuaNumber.of((double) number);
     }
 
@@ -77,10 +77,10 @@ final class MessagePackReader {
         call.meter().step();
         int type = (int) number(1);
         if (type < 0x80) {
-            return whole(type);
+            return ofInteger(type);
         }
         if (type >= 0xE0) {
-            return whole((byte) type);
+            return ofInteger((byte) type);
         }
         if (type < 0x90) {
             return map(type & 15);
@@ -97,14 +97,14 @@ final class MessagePackReader {
             case 0xC3 -> LuaBoolean.TRUE;
             case 0xCA -> LuaNumber.of(Float.intBitsToFloat((int) number(4)));
             case 0xCB -> LuaNumber.of(Double.longBitsToDouble(number(8)));
-            case 0xCC -> whole(number(1));
-            case 0xCD -> whole(number(2));
-            case 0xCE -> whole(number(4));
+            case 0xCC -> ofInteger(number(1));
+            case 0xCD -> ofInteger(number(2));
+            case 0xCE -> ofInteger(number(4));
             case 0xCF -> unsigned(number(8));
-            case 0xD0 -> whole((byte) number(1));
-            case 0xD1 -> whole((short) number(2));
-            case 0xD2 -> whole(number(4) << 32 >> 32);
-            case 0xD3 -> whole(number(8));
+            case 0xD0 -> ofInteger((byte) number(1));
+            case 0xD1 -> ofInteger((short) number(2));
+            case 0xD2 -> ofInteger(number(4) << 32 >> 32);
+            case 0xD3 -> ofInteger(number(8));
             case 0xD9 -> text(number(1));
             case 0xDA -> text(number(2));
             case 0xDB -> text(number(4));

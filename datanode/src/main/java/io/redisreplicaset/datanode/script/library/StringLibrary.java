@@ -58,9 +58,9 @@ final class StringLibrary {
 
     private static LuaValue[] bytes(Call call) {
         LuaString text = call.string(1);
-        long given = position(call.whole(2, 1), text.length());
+        long given = position(call.integer(2, 1), text.length());
         long from = Math.max(1, given);
-        long to = Math.min(text.length(), position(call.whole(3, given), text.length()));
+        long to = Math.min(text.length(), position(call.integer(3, given), text.length()));
         if (from > to) {
             return Call.nothing();
         }
@@ -78,7 +78,7 @@ final class StringLibrary {
         call.meter().charge(call.count());
         byte[] bytes = new byte[call.count()];
         for (int i = 0; i < bytes.length; i++) {
-            int code = (int) call.whole(i + 1);
+            int code = (int) call.integer(i + 1);
             if (code < 0 || code > 255) {
                 throw call.badArgument(i + 1, "invalid value");
             }
@@ -101,7 +101,7 @@ final class StringLibrary {
 
     private static LuaValue[] repeat(Call call) {
         LuaString text = call.string(1);
-        long count = (int) call.whole(2);
+        long count = (int) call.integer(2);
         if (count <= 0 || text.length() == 0) {
             return Call.results(LuaString.EMPTY);
         }
@@ -129,8 +129,8 @@ final class StringLibrary {
 
     private static LuaValue[] part(Call call) {
         LuaString text = call.string(1);
-        long from = Math.max(1, position(call.whole(2), text.length()));
-        long to = Math.min(text.length(), position(call.whole(3, -1), text.length()));
+        long from = Math.max(1, position(call.integer(2), text.length()));
+        long to = Math.min(text.length(), position(call.integer(3, -1), text.length()));
         if (from > to) {
             return Call.results(LuaString.EMPTY);
         }
@@ -143,7 +143,7 @@ final class StringLibrary {
     private static LuaValue[] find(Call call, boolean wantsPosition) {
         LuaString text = call.string(1);
         LuaString pattern = call.string(2);
-        int from = Math.clamp(position(call.whole(3, 1), text.length()) - 1, 0, text.length());
+        int from = Math.clamp(position(call.integer(3, 1), text.length()) - 1, 0, text.length());
         if (wantsPosition && (call.get(4).isTrue() || Pattern.isPlain(pattern))) {
             int found = indexOf(text.bytes(), pattern.bytes(), from, call);
             return found < 0

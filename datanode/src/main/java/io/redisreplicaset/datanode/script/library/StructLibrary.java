@@ -52,14 +52,14 @@ final class StructLibrary {
                         out.add(0);
                     }
                 }
-                default -> add(out, format, whole(call.number(argument++)), format.size());
+                default -> add(out, format, toInteger(call.number(argument++)), format.size());
             }
         }
         return Call.results(out.string());
     }
 
     /// Converts a double like a C cast to an unsigned 64-bit integer.
-    private static long whole(double number) {
+    private static long toInteger(double number) {
         return number >= 0x1p63 ? LuaNumber.asLong(number - 0x1p63) ^ Long.MIN_VALUE : LuaNumber.asLong(number);
     }
 
@@ -75,7 +75,7 @@ final class StructLibrary {
     private static LuaValue[] unpack(Call call) {
         StructFormat format = new StructFormat(call);
         byte[] data = call.string(2).bytes();
-        long from = call.whole(3, 1);
+        long from = call.integer(3, 1);
         if (from <= 0) {
             throw call.badArgument(3, "offset must be 1 or greater");
         }
@@ -112,7 +112,7 @@ final class StructLibrary {
                     values.add(part(call, data, at, end));
                     size = end + 1 - at;
                 }
-                default -> values.add(whole(data, at, option, format));
+                default -> values.add(toInteger(data, at, option, format));
             }
             call.meter().charge(VALUE_BYTES);
             at += size;
@@ -145,7 +145,7 @@ final class StructLibrary {
         return number;
     }
 
-    private static LuaNumber whole(byte[] data, int at, int option, StructFormat format) {
+    private static LuaNumber toInteger(byte[] data, int at, int option, StructFormat format) {
         int size = format.size();
         long number = number(data, at, size, format.isBigEndian());
         boolean isSigned = option >= 'a';

@@ -29,7 +29,7 @@ final class Substitution {
     static LuaValue[] run(Call call) {
         Substitution substitution = new Substitution(call);
         LuaString pattern = call.string(2);
-        int max = (int) call.whole(4, call.string(1).length() + 1L);
+        int max = (int) call.integer(4, call.string(1).length() + 1L);
         if (Call.text(call.get(3)) == null
                 && !(call.get(3) instanceof LuaFunction)
                 && !(call.get(3) instanceof LuaTable)) {

@@ -33,8 +33,8 @@ final class TableLibrary {
     private static LuaValue[] concat(Call call) {
         LuaTable table = call.table(1);
         LuaString between = call.isAbsent(2) ? LuaString.EMPTY : call.string(2);
-        int from = (int) call.whole(3, 1);
-        int to = (int) call.whole(4, table.length());
+        int from = (int) call.integer(3, 1);
+        int to = (int) call.integer(4, table.length());
         LuaBuffer text = new LuaBuffer(call.meter());
         for (long i = from; i <= to; i++) {
             call.meter().step();
@@ -83,7 +83,7 @@ final class TableLibrary {
         int end = table.length() + 1;
         int position = end;
         if (call.count() == 3) {
-            position = (int) call.whole(2);
+            position = (int) call.integer(2);
             for (int i = Math.max(end, position); i > position; i--) {
                 call.meter().step();
                 table.set(i, table.get(i - 1));
@@ -98,7 +98,7 @@ final class TableLibrary {
     private static LuaValue[] remove(Call call) {
         LuaTable table = call.table(1);
         int length = table.length();
-        int position = (int) call.whole(2, length);
+        int position = (int) call.integer(2, length);
         if (position < 1 || position > length) {
             return Call.nothing();
         }

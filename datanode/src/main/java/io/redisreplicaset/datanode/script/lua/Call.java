@@ -118,12 +118,12 @@ public final class Call {
         return isAbsent(index) ? otherwise : number(index);
     }
 
-    public long whole(int index) {
+    public long integer(int index) {
         return LuaNumber.asLong(number(index));
     }
 
-    public long whole(int index, long otherwise) {
-        return isAbsent(index) ? otherwise : whole(index);
+    public long integer(int index, long otherwise) {
+        return isAbsent(index) ? otherwise : integer(index);
     }
 
     public LuaString string(int index) {

@@ -88,7 +88,7 @@ public final class Admin implements EventLoopTask {
 
     /// @throws IOException the port can't be bound
     public void open() throws IOException {
-        int port = (int) env.settings().whole(Directives.ADMIN_PORT);
+        int port = (int) env.settings().getLong(Directives.ADMIN_PORT);
         if (port == 0) {
             return;
         }

@@ -45,7 +45,7 @@ public record Membership(
         String setId = settings.get(Directives.REPLICASET_ID);
         if (setId.isEmpty()) {
             for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
-                long port = settings.whole(directive);
+                long port = settings.getLong(directive);
                 if (port != 0) {
                     throw new ConfigException(
                             directive.name() + ": wanted 0 on a node without replicaset-id, got " + port);
@@ -88,10 +88,10 @@ public record Membership(
     }
 
     private static void requireOwnSentinelPort(Settings settings) throws ConfigException {
-        long port = settings.whole(Directives.REPLICASET_SENTINEL_PORT);
+        long port = settings.getLong(Directives.REPLICASET_SENTINEL_PORT);
         if (port != 0
-                && (port == settings.whole(Directives.PORT)
-                        || port == settings.whole(Directives.REPLICASET_MASTER_PORT))) {
+                && (port == settings.getLong(Directives.PORT)
+                        || port == settings.getLong(Directives.REPLICASET_MASTER_PORT))) {
             throw new ConfigException(
                     "replicaset-sentinel-port: must differ from port and replicaset-master-port, got " + port);
         }
@@ -104,8 +104,8 @@ public record Membership(
                 !settings.get(Directives.REPLICASET_DURABILITY).equals("async"),
                 settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync"),
                 settings.get(Directives.REPLICASET_ISOLATION).equals("close-writes"),
-                settings.whole(Directives.REPLICASET_ISOLATION_MILLIS) * NANOS_PER_MILLI,
-                settings.whole(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_PER_MILLI);
+                settings.getLong(Directives.REPLICASET_ISOLATION_MILLIS) * NANOS_PER_MILLI,
+                settings.getLong(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_PER_MILLI);
     }
 
     /// @param mainThread runs tasks on the main thread

@@ -65,10 +65,10 @@ public final class ProfileFiles {
             return;
         }
         disk.run(() -> {
-            Path whole = Path.of(path + ".new");
-            Files.deleteIfExists(whole);
-            Files.createFile(whole, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            return Files.move(Files.writeString(whole, text), Path.of(path), StandardCopyOption.ATOMIC_MOVE);
+            Path temporary = Path.of(path + ".new");
+            Files.deleteIfExists(temporary);
+            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return Files.move(Files.writeString(temporary, text), Path.of(path), StandardCopyOption.ATOMIC_MOVE);
         });
     }
 }

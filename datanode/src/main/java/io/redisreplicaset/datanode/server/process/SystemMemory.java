@@ -58,12 +58,12 @@ public final class SystemMemory implements EventLoopTask {
         BufferLimits buffers = bufferLimits();
         MemoryBudget budget = budget();
         requireEnough(budget.limitBytes());
-        long backlog = settings.whole(Directives.REPL_BACKLOG_BYTES);
+        long backlog = settings.getLong(Directives.REPL_BACKLOG_BYTES);
         if (backlog > buffers.outputBytes()) {
             throw new ConfigException("repl-backlog-size: wanted at most " + buffers.outputBytes() + " bytes, got "
                     + backlog + ". Lower it, or raise " + MemoryBudget.LIMIT_NAME);
         }
-        long configured = settings.whole(Directives.MAX_MEMORY);
+        long configured = settings.getLong(Directives.MAX_MEMORY);
         long maxBytes = budget.maxMemoryFor(configured);
         if (configured > maxBytes) {
             log.warning("maxmemory " + configured + " does not fit, and is capped at " + maxBytes + ". Raise "
@@ -75,7 +75,7 @@ public final class SystemMemory implements EventLoopTask {
             throw new ConfigException("repl-backlog-size: wanted less than maxmemory, towards which it counts ("
                     + maxBytes + " bytes), got " + backlog);
         }
-        if (settings.whole(Directives.PROTO_MAX_BULK_BYTES) > buffers.valueBytes()) {
+        if (settings.getLong(Directives.PROTO_MAX_BULK_BYTES) > buffers.valueBytes()) {
             log.notice("proto-max-bulk-len is " + buffers.valueBytes() + ": for larger values, raise "
                     + MemoryBudget.LIMIT_NAME);
             settings.set(Directives.PROTO_MAX_BULK_BYTES, buffers.valueBytes());
@@ -86,7 +86,7 @@ public final class SystemMemory implements EventLoopTask {
     /// Lowers `maxclients` to fit the heap, as Redis does for the file descriptor limit.
     public static void fitClients(Settings settings, NodeLog log) {
         long max = maxClients(settings);
-        if (settings.whole(Directives.MAX_CLIENTS) > max) {
+        if (settings.getLong(Directives.MAX_CLIENTS) > max) {
             log.notice("maxclients is " + max + ": for more " + connections(settings) + ", raise "
                     + MemoryBudget.LIMIT_NAME);
             settings.set(Directives.MAX_CLIENTS, max);
@@ -96,7 +96,7 @@ public final class SystemMemory implements EventLoopTask {
     /// @throws ConfigException `maxclients` is more than the heap holds
     public static void requireHeapForClients(Settings settings) throws ConfigException {
         long max = maxClients(settings);
-        long wanted = settings.whole(Directives.MAX_CLIENTS);
+        long wanted = settings.getLong(Directives.MAX_CLIENTS);
         if (wanted > max) {
             throw new ConfigException("the heap holds at most " + max + " " + connections(settings) + ", got " + wanted
                     + ". Raise " + MemoryBudget.LIMIT_NAME);
@@ -113,7 +113,7 @@ public final class SystemMemory implements EventLoopTask {
     }
 
     private static boolean takesTls(Settings settings) {
-        return settings.whole(Directives.TLS_PORT) != 0 || ReplicaSetTlsMode.of(settings) != ReplicaSetTlsMode.NO;
+        return settings.getLong(Directives.TLS_PORT) != 0 || ReplicaSetTlsMode.of(settings) != ReplicaSetTlsMode.NO;
     }
 
     /// Rejects a memory limit that is too low at startup. Otherwise the node would be OOM-killed later, when it holds
@@ -153,7 +153,7 @@ public final class SystemMemory implements EventLoopTask {
     ///
     /// @throws ConfigException `maxmemory` exceeds the maximum capacity of a node
     public static Memory reserve(Settings settings) throws ConfigException {
-        long configured = settings.whole(Directives.MAX_MEMORY);
+        long configured = settings.getLong(Directives.MAX_MEMORY);
         long max = MemoryUse.maxOf(Memory.MAX_CAPACITY);
         if (configured > max) {
             throw new ConfigException("maxmemory: one node holds at most " + max + " bytes, got " + configured);

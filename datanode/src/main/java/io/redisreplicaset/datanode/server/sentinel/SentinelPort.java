@@ -59,12 +59,12 @@ public final class SentinelPort implements EventLoopTask {
         this.settings = settings;
         this.clientRegistry = clientRegistry;
         this.membership = membership;
-        int port = (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT);
-        nodePort = (int) settings.whole(Directives.PORT);
+        int port = (int) settings.getLong(Directives.REPLICASET_SENTINEL_PORT);
+        nodePort = (int) settings.getLong(Directives.PORT);
         portSuffix = ":" + port;
         String setName = settings.get(Directives.REPLICASET_NAME).replaceFirst("-\\d+$", "");
         emulation = new SentinelEmulation(new SentinelEmulation.Facts(
-                setName, port - nodePort, settings.whole(Directives.REPLICASET_DETECTION_MILLIS)));
+                setName, port - nodePort, settings.getLong(Directives.REPLICASET_DETECTION_MILLIS)));
         side = new SidePort(
                 SentinelCommands.ofSet(AllCommands.table(), this::refresh),
                 new PubSub(clientRegistry.queryBufferBudget()));
@@ -136,7 +136,7 @@ public final class SentinelPort implements EventLoopTask {
         }
         boolean isCutOff =
                 status.role() == Role.MASTER && membership.member().masterRoute() instanceof MasterRoute.Nowhere;
-        int masterPort = (int) settings.whole(Directives.REPLICASET_MASTER_PORT);
+        int masterPort = (int) settings.getLong(Directives.REPLICASET_MASTER_PORT);
         boolean announces = masterPort != 0 && settings.isOn(Directives.REPLICASET_SENTINEL_ANNOUNCE_MASTER_PORT);
         emulation.announceMasterAt(announces ? masterPort - nodePort : 0);
         Activity activity = membership.member().activity();

@@ -153,7 +153,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         engine.beginBurst(itsClient);
         int at = 0;
         try {
-            long maxBulkBytes = engine.settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+            long maxBulkBytes = engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
             boolean goesOn = true;
             int prefetchedTo = 0;
             while (goesOn && at < to) {
@@ -203,7 +203,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         pending.countArguments();
         // Requests that pile up because this node throttles the client do not count towards its query buffer limit.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
-        if (inputBytes() - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+        if (inputBytes() - excusedBytes > engine.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();

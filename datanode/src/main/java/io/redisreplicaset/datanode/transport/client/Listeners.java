@@ -82,7 +82,7 @@ public final class Listeners {
         this.mainLoop = mainLoop;
         this.masterPort = masterPort;
         // As in Redis, `io-threads` includes the main thread.
-        int others = (int) engine.settings().whole(Directives.IO_THREADS) - 1;
+        int others = (int) engine.settings().getLong(Directives.IO_THREADS) - 1;
         this.ioThreads = others > 0 ? new IoThreads(others, mainLoop.kind()) : null;
         boolean hasStandby = responder.isPresent() && mainLoop.kind().canMoveConnections();
         this.standby = hasStandby ? new StandbyLoop(mainLoop, responder.get(), this::newSession) : null;
@@ -105,7 +105,7 @@ public final class Listeners {
         }
         String path = settings.get(Directives.UNIX_SOCKET);
         if (!path.isEmpty()) {
-            bindUnix(Path.of(path), (int) settings.whole(Directives.UNIX_SOCKET_PERMISSIONS));
+            bindUnix(Path.of(path), (int) settings.getLong(Directives.UNIX_SOCKET_PERMISSIONS));
         }
     }
 
@@ -132,7 +132,7 @@ public final class Listeners {
         // Close obsolete listeners first: `*` cannot be bound while a specific address holds the same port.
         channels.entrySet().removeIf(each -> {
             Endpoint endpoint = each.getKey();
-            boolean isWanted = addresses.contains(endpoint.address) && endpoint.number == settings.whole(endpoint.port);
+            boolean isWanted = addresses.contains(endpoint.address) && endpoint.number == settings.getLong(endpoint.port);
             if (!isWanted) {
                 ChannelActions.close(each.getValue());
             }
@@ -155,7 +155,7 @@ public final class Listeners {
     /// Binds one port on all `bind` addresses. Port 0 or an empty address list disables it.
     private void bindAll(Settings settings, Directive<Long> port, Supplier<ServerBootstrap> bootstrap)
             throws IOException {
-        int number = (int) settings.whole(port);
+        int number = (int) settings.getLong(port);
         List<BindAddress> addresses = number == 0 ? List.of() : BindAddress.of(settings.get(Directives.BIND));
         boolean hasOne = addresses.isEmpty();
         for (BindAddress address : addresses) {
@@ -264,7 +264,7 @@ public final class Listeners {
 
     private ServerBootstrap listener() {
         return new ServerBootstrap()
-                .option(ChannelOption.SO_BACKLOG, (int) engine.settings().whole(Directives.TCP_BACKLOG))
+                .option(ChannelOption.SO_BACKLOG, (int) engine.settings().getLong(Directives.TCP_BACKLOG))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,

@@ -124,7 +124,7 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
     ///
     /// @param clients the number of clients that this node already serves
     void admit(ProxiedClient proxied, int clients) {
-        if (all.size() + clients >= settings.whole(Directives.MAX_CLIENTS)) {
+        if (all.size() + clients >= settings.getLong(Directives.MAX_CLIENTS)) {
             proxied.refuse("ERR max number of clients reached");
             return;
         }

@@ -226,20 +226,20 @@ final class PeerLink {
             return new HeartbeatAnswer(
                     fields.get(0).asText(),
                     fields.get(1).asText(),
-                    whole(fields.get(2)),
+                    asLong(fields.get(2)),
                     fields.get(3).asText(),
-                    whole(fields.get(4)),
-                    whole(fields.get(5)),
+                    asLong(fields.get(4)),
+                    asLong(fields.get(5)),
                     longOrZero(fields, ANSWER_FIELDS),
                     longOrZero(fields, ANSWER_FIELDS + 1));
         }
 
         /// Reads an integer field that older releases omit, defaulting to 0.
         private static long longOrZero(List<RespValue> fields, int index) {
-            return index < fields.size() ? whole(fields.get(index)) : 0;
+            return index < fields.size() ? asLong(fields.get(index)) : 0;
         }
 
-        private static long whole(RespValue value) {
+        private static long asLong(RespValue value) {
             if (value instanceof RespValue.Int(long number)) {
                 return number;
             }

@@ -89,7 +89,7 @@ final class UpstreamChannel implements UpstreamConnection, MainEventLoop.Unflush
         if (isAbandoned) {
             return;
         }
-        long timeoutSeconds = settings.whole(Directives.REPL_TIMEOUT_SECONDS);
+        long timeoutSeconds = settings.getLong(Directives.REPL_TIMEOUT_SECONDS);
         String source = settings.get(Directives.BIND_SOURCE_ADDRESS);
         if (!source.isEmpty() && !NetUtil.isValidIpV4Address(source) && !NetUtil.isValidIpV6Address(source)) {
             failed("bind-source-addr '" + source + "' is not an IP address");

@@ -31,7 +31,7 @@ final class ProfileFilesTest {
         new ProfileFiles(given(given)).persist(kept);
         Settings settings = given(given);
         assertThat(new ProfileFiles(settings).base().isDefault(Directives.HZ)).isTrue();
-        return settings.whole(Directives.HZ);
+        return settings.getLong(Directives.HZ);
     }
 
     @Test

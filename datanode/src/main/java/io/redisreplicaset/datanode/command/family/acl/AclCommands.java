@@ -177,7 +177,7 @@ public final class AclCommands {
         if (in.count() > 3) {
             throw tooMany(in);
         }
-        long bits = in.count() == 2 ? DEFAULT_PASSWORD_BITS : in.whole(2);
+        long bits = in.count() == 2 ? DEFAULT_PASSWORD_BITS : in.longArgument(2);
         if (bits <= 0 || bits > MAX_PASSWORD_BITS) {
             throw new ErrorReply("ERR ACL GENPASS argument must be the number of bits for the output password, a"
                     + " positive number up to " + MAX_PASSWORD_BITS);

@@ -60,7 +60,7 @@ final class AclReports {
             in.reply().ok();
             return;
         }
-        long count = in.count() == 3 ? Math.max(0, in.whole(2)) : DEFAULT_LOG_LENGTH;
+        long count = in.count() == 3 ? Math.max(0, in.longArgument(2)) : DEFAULT_LOG_LENGTH;
         List<AclLog.Entry> entries = log.newest(count);
         in.reply().array(entries.size());
         entries.forEach(entry -> describe(in, entry));

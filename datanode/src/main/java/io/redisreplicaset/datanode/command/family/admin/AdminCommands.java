@@ -172,7 +172,7 @@ public final class AdminCommands {
     }
 
     private static Database database(Invocation in, int index, String errorText) {
-        long number = in.whole(index, Integer.MIN_VALUE, Integer.MAX_VALUE, errorText);
+        long number = in.longArgument(index, Integer.MIN_VALUE, Integer.MAX_VALUE, errorText);
         if (number < 0 || number >= in.node().keyspace().databaseCount()) {
             throw new ErrorReply("ERR DB index is out of range");
         }

@@ -125,7 +125,7 @@ final class DebugCommands {
 
     private static boolean flag(Invocation in) {
         require(in, 3);
-        return in.whole(2, 0, 1, "ERR argument must be 0 or 1") == 1;
+        return in.longArgument(2, 0, 1, "ERR argument must be 0 or 1") == 1;
     }
 
     private static void require(Invocation in, int count) {
@@ -190,9 +190,9 @@ final class DebugCommands {
 
     private static void populate(Invocation in) {
         require(in, 3);
-        long count = in.whole(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
+        long count = in.longArgument(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
         String prefix = in.count() > 3 ? in.text(3) : "key";
-        int size = in.count() > 4 ? (int) in.whole(4, 0, Integer.MAX_VALUE, "ERR value is out of range") : 0;
+        int size = in.count() > 4 ? (int) in.longArgument(4, 0, Integer.MAX_VALUE, "ERR value is out of range") : 0;
         Database database = in.database();
         boolean replicates = in.node().membership().isMember();
         HeapBudget budget = new HeapBudget(in);
@@ -257,7 +257,7 @@ final class DebugCommands {
 
     private static void delayAppends(Invocation in) {
         require(in, 3);
-        long micros = in.whole(2, 0, MAX_SLEEP_SECONDS * 1_000_000L, "ERR value is out of range");
+        long micros = in.longArgument(2, 0, MAX_SLEEP_SECONDS * 1_000_000L, "ERR value is out of range");
         in.node().appendOnly().delayWrites(micros * 1000);
         in.reply().ok();
     }

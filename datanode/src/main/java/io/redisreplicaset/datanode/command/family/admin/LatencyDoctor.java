@@ -67,8 +67,8 @@ final class LatencyDoctor {
     }
 
     private static String slowLogAdvice(ServerContext node) {
-        long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
-        long thresholdMillis = node.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS);
+        long slowMicros = node.settings().getLong(Directives.SLOWLOG_SLOWER_THAN_MICROS);
+        long thresholdMillis = node.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS);
         if (slowMicros < 0 || slowMicros / 1000 > thresholdMillis) {
             return "Commands were slow, but the slow log may miss them. Run CONFIG SET " + "slowlog-log-slower-than "
                     + Math.max(1, thresholdMillis) * 1000 + ".";

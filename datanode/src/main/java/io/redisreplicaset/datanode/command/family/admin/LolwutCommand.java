@@ -30,7 +30,7 @@ final class LolwutCommand {
         long picture = in.nowNanos();
         int next = 1;
         if (in.count() > 2 && in.is(1, "version")) {
-            picture = in.whole(2);
+            picture = in.longArgument(2);
             next = 3;
         }
         int columns = size(in, next, DEFAULT_COLUMNS);
@@ -43,7 +43,7 @@ final class LolwutCommand {
     }
 
     private static int size(Invocation in, int index, int usual) {
-        return index < in.count() ? Math.clamp(in.whole(index), 1, MAX) : usual;
+        return index < in.count() ? Math.clamp(in.longArgument(index), 1, MAX) : usual;
     }
 
     private static String draw(SplittableRandom random, int columns, int rows) {

@@ -74,10 +74,10 @@ final class MemoryCommands {
     private static void usage(Invocation in) {
         long samples = DEFAULT_SAMPLES;
         for (int i = 3; i < in.count(); i += 2) {
-            if (!in.is(i, "samples") || i + 1 == in.count() || in.whole(i + 1) < 0) {
+            if (!in.is(i, "samples") || i + 1 == in.count() || in.longArgument(i + 1) < 0) {
                 throw ErrorReply.syntax();
             }
-            samples = in.whole(i + 1);
+            samples = in.longArgument(i + 1);
         }
         int max = samples == 0 ? Integer.MAX_VALUE : (int) Math.min(samples, Integer.MAX_VALUE);
         StoredKey key = in.lookupNoStats(2);

@@ -60,7 +60,7 @@ final class SlowLogCommands {
             throw ErrorReply.subcommandSyntax(in.text(1), "SLOWLOG");
         }
         long count = in.count() == 3
-                ? in.whole(2, -1, Integer.MAX_VALUE, "ERR count should be greater than or equal to -1")
+                ? in.longArgument(2, -1, Integer.MAX_VALUE, "ERR count should be greater than or equal to -1")
                 : DEFAULT_COUNT;
         List<SlowLog.SlowCommand> latest = in.node().slowLog().latest(count == -1 ? Integer.MAX_VALUE : (int) count);
         in.reply().array(latest.size());

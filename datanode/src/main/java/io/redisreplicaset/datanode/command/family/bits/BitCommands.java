@@ -58,7 +58,7 @@ public final class BitCommands {
     static long checkedOffset(Invocation in, long offset) {
         long maxBytes = in.client().isUpstream()
                 ? Strings.MAX_BYTES
-                : in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+                : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
         if (offset < 0 || offset / 8 >= maxBytes) {
             throw badOffset();
         }

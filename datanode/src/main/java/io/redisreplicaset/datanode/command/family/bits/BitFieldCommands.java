@@ -101,7 +101,7 @@ final class BitFieldCommands {
             Action action = action(in, at, remaining);
             BitField field = field(in, at + 1);
             long first = offset(in, at + 2, field);
-            long number = action == Action.GET ? 0 : in.whole(at + 3);
+            long number = action == Action.GET ? 0 : in.longArgument(at + 3);
             steps.add(new Step(action, field, first, number, overflow));
             at += action == Action.GET ? 3 : 4;
         }

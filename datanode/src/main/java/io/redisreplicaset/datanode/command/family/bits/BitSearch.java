@@ -71,8 +71,8 @@ final class BitSearch {
         if (in.count() == 3 || in.count() > 5) {
             throw ErrorReply.syntax();
         }
-        long start = in.count() == 2 ? 0 : in.whole(2);
-        long end = in.count() == 2 ? -1 : in.whole(3);
+        long start = in.count() == 2 ? 0 : in.longArgument(2);
+        long end = in.count() == 2 ? -1 : in.longArgument(3);
         if (start < 0 && end < 0 && start > end) {
             in.reply().integer(0);
             return;
@@ -82,7 +82,7 @@ final class BitSearch {
     }
 
     private static void find(Invocation in) {
-        long bit = in.whole(2);
+        long bit = in.longArgument(2);
         if (bit != 0 && bit != 1) {
             throw new ErrorReply("ERR The bit argument must be 1 or 0.");
         }
@@ -95,10 +95,10 @@ final class BitSearch {
         if (in.count() > 6) {
             throw ErrorReply.syntax();
         }
-        long start = in.count() == 3 ? 0 : in.whole(3);
+        long start = in.count() == 3 ? 0 : in.longArgument(3);
         boolean isInBits = isInBits(in, 5);
         boolean hasEnd = in.count() >= 5;
-        long end = hasEnd ? in.whole(4) : -1;
+        long end = hasEnd ? in.longArgument(4) : -1;
         BitRange range = BitRange.of(start, end, value.length(), isInBits);
         if (range.isEmpty()) {
             in.reply().integer(-1);

@@ -244,7 +244,7 @@ final class ClientCommands {
         } else if (in.count() > 3 && in.is(2, "id")) {
             List<Long> ids = new ArrayList<>();
             for (int i = 3; i < in.count(); i++) {
-                ids.add(in.whole(i, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Invalid client ID"));
+                ids.add(in.longArgument(i, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Invalid client ID"));
             }
             wanted = client -> ids.contains(client.id());
         } else if (in.count() != 2) {
@@ -312,11 +312,11 @@ final class ClientCommands {
         String value = in.text(index + 1);
         return switch (Ascii.lowerCase(in.text(index))) {
             case "id" -> {
-                long id = in.whole(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
+                long id = in.longArgument(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
                 yield client -> client.id() == id;
             }
             case "maxage" -> {
-                long seconds = in.whole(
+                long seconds = in.longArgument(
                         index + 1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR maxage is not an integer or out of range");
                 if (seconds <= 0) {
                     throw new ErrorReply("ERR maxage should be greater than 0");
@@ -411,7 +411,7 @@ final class ClientCommands {
     }
 
     private static void unblock(Invocation in) {
-        long id = in.whole(2);
+        long id = in.longArgument(2);
         if (in.count() > 4 || (in.count() == 4 && !in.is(3, "timeout") && !in.is(3, "error"))) {
             throw new ErrorReply("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
         }

@@ -98,7 +98,7 @@ public final class ConnectionCommands {
     }
 
     private static void select(Invocation in) {
-        long index = in.whole(1);
+        long index = in.longArgument(1);
         if (index != (int) index) {
             throw new ErrorReply(
                     "ERR value is out of range, value must between " + Integer.MIN_VALUE + " and " + Integer.MAX_VALUE);

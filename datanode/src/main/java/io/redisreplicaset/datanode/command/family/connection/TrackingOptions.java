@@ -47,7 +47,7 @@ final class TrackingOptions {
         if (redirect != 0) {
             throw new ErrorReply("ERR A client can only redirect to a single other client");
         }
-        redirect = in.whole(index);
+        redirect = in.longArgument(index);
         if (in.node().clients().find(redirect) == null) {
             throw new ErrorReply("ERR The client ID you want redirect to does not exist");
         }

@@ -129,7 +129,7 @@ final class GeoQuery {
 
     /// @return the number of vertices
     private int polygon(int countAt) {
-        long given = in.whole(countAt, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid number of vertices");
+        long given = in.longArgument(countAt, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid number of vertices");
         if (given < 3 || given > (in.count() - countAt - 1) / 2) {
             throw new ErrorReply("ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
         }
@@ -157,7 +157,7 @@ final class GeoQuery {
             } else if (in.is(i, "desc")) {
                 order = Order.FARTHEST_FIRST;
             } else if (in.is(i, "count") && remaining >= 1) {
-                count = in.whole(++i);
+                count = in.longArgument(++i);
                 if (count <= 0) {
                     throw new ErrorReply("ERR COUNT must be > 0");
                 }

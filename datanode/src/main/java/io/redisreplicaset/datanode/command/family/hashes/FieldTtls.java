@@ -66,7 +66,7 @@ final class FieldTtls {
         ///
         /// @throws ErrorReply if it is not an integer, negative or too large
         long parse(Invocation in, int index) {
-            long given = in.whole(index);
+            long given = in.longArgument(index);
             if (given < 0) {
                 throw new ErrorReply("ERR invalid expire time, must be >= 0");
             }
@@ -89,7 +89,7 @@ final class FieldTtls {
             if (!in.is(at, "fields")) {
                 throw new ErrorReply("ERR Mandatory argument FIELDS is missing or not at the right position");
             }
-            long count = in.whole(at + 1, 1, Long.MAX_VALUE, errorText);
+            long count = in.longArgument(at + 1, 1, Long.MAX_VALUE, errorText);
             if (count != in.count() - at - 2) {
                 throw new ErrorReply("ERR The `numfields` parameter must match the number of arguments");
             }

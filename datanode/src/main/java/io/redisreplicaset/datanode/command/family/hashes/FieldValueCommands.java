@@ -188,7 +188,7 @@ final class FieldValueCommands {
             if (at >= in.count() - 3) {
                 throw ErrorReply.wrongArity(in.spec().name());
             }
-            long count = in.whole(at + 1, 1, Integer.MAX_VALUE, "ERR invalid number of fields");
+            long count = in.longArgument(at + 1, 1, Integer.MAX_VALUE, "ERR invalid number of fields");
             if (count * 2 != in.count() - at - 2) {
                 throw ErrorReply.wrongArity(in.spec().name());
             }

@@ -39,7 +39,7 @@ final class HashNumberCommands {
     }
 
     private static void add(Invocation in) {
-        long amount = in.whole(3);
+        long amount = in.longArgument(3);
         HashValue present = in.hash(in.lookupWrite(1));
         byte[] value = HashCommands.get(in, present, 2);
         if (value != null && !DecimalText.isLong(value, 0, value.length)) {

@@ -127,7 +127,7 @@ public final class HyperLogLogCommands {
     }
 
     private static long maxSparseBytes(Invocation in) {
-        return in.node().settings().whole(Directives.HLL_SPARSE_BYTES);
+        return in.node().settings().getLong(Directives.HLL_SPARSE_BYTES);
     }
 
     // ------------------------------------------------------------------ commands

@@ -97,12 +97,12 @@ final class DumpCommands {
                 } else if (in.is(i, "absttl")) {
                     isAbsolute = true;
                 } else if (in.is(i, "idletime") && hasNext && frequency < 0) {
-                    idleSeconds = in.whole(++i);
+                    idleSeconds = in.longArgument(++i);
                     if (idleSeconds < 0) {
                         throw new ErrorReply("ERR Invalid IDLETIME value, must be >= 0");
                     }
                 } else if (in.is(i, "freq") && hasNext && idleSeconds < 0) {
-                    frequency = in.whole(++i);
+                    frequency = in.longArgument(++i);
                     if (frequency < 0 || frequency > MAX_FREQUENCY) {
                         throw new ErrorReply("ERR Invalid FREQ value, must be >= 0 and <= 255");
                     }
@@ -120,7 +120,7 @@ final class DumpCommands {
         if (before != null && !options.replaces) {
             throw new ErrorReply("BUSYKEY Target key name already exists.");
         }
-        long given = in.whole(2);
+        long given = in.longArgument(2);
         if (given < 0) {
             throw new ErrorReply("ERR Invalid TTL value, must be >= 0");
         }
@@ -192,7 +192,7 @@ final class DumpCommands {
 
     /// Limits restored elements to `proto-max-bulk-len`, as in other commands. The replication stream is exempt.
     private static long maxElementBytes(Invocation in) {
-        return in.client().isUpstream() ? Long.MAX_VALUE : in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+        return in.client().isUpstream() ? Long.MAX_VALUE : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
     }
 
     private static void put(RestoredValue value, long expireAt) {

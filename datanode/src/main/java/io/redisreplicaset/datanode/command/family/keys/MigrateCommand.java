@@ -124,8 +124,8 @@ final class MigrateCommand {
     // ------------------------------------------------------------------ starting the transfer
 
     private static void begin(Invocation in, Options options) {
-        long timeout = in.whole(TIMEOUT);
-        long database = in.whole(DATABASE);
+        long timeout = in.longArgument(TIMEOUT);
+        long database = in.longArgument(DATABASE);
         List<Integer> present = new ArrayList<>();
         for (int i = options.firstKey; i <= options.lastKey; i++) {
             if (in.lookupRead(i) != null) {
@@ -151,7 +151,7 @@ final class MigrateCommand {
     }
 
     private static int port(Invocation in) {
-        return (int) in.whole(PORT, 1, LAST_PORT, NOT_CONNECTED);
+        return (int) in.longArgument(PORT, 1, LAST_PORT, NOT_CONNECTED);
     }
 
     private static void send(Invocation in, KeyMigration transfer, List<Integer> present, Options options) {

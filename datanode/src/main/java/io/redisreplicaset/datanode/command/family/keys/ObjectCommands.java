@@ -102,7 +102,7 @@ final class ObjectCommands {
     /// Emulates Redis, which shares small integers unless an LRU or LFU eviction policy needs per-key access data.
     private static void references(Invocation in) {
         String policy = in.node().settings().get(Directives.MAX_MEMORY_POLICY);
-        boolean areShared = in.node().settings().whole(Directives.MAX_MEMORY) == 0
+        boolean areShared = in.node().settings().getLong(Directives.MAX_MEMORY) == 0
                 || !(policy.endsWith("lru") || policy.endsWith("lfu"));
         number(in, key -> areShared && isSmallNumber(key) ? Integer.MAX_VALUE : 1);
     }

@@ -37,8 +37,8 @@ record SortOptions(
             } else if (in.is(i, "alpha")) {
                 isAlphabetic = true;
             } else if (in.is(i, "limit") && left >= 2) {
-                from = in.whole(++i);
-                count = in.whole(++i);
+                from = in.longArgument(++i);
+                count = in.longArgument(++i);
             } else if (in.is(i, "by") && left >= 1) {
                 weight = SortPattern.of(in.bytes(++i));
                 if (weight.hasStar()) {

@@ -135,7 +135,7 @@ public final class ListCommands {
 
     private static void elementAt(Invocation in) {
         ListValue list = in.list(in.lookupRead(1));
-        long index = list == null ? -1 : fromStart(in.whole(2), list.size());
+        long index = list == null ? -1 : fromStart(in.longArgument(2), list.size());
         if (list == null || index < 0 || index >= list.size()) {
             in.reply().nil();
         } else {
@@ -144,8 +144,8 @@ public final class ListCommands {
     }
 
     private static void range(Invocation in) {
-        long start = in.whole(2);
-        long end = in.whole(3);
+        long start = in.longArgument(2);
+        long end = in.longArgument(3);
         ListValue list = in.list(in.lookupRead(1));
         long size = list == null ? 0 : list.size();
         long from = Math.max(0, fromStart(start, size));
@@ -163,7 +163,7 @@ public final class ListCommands {
         if (list == null) {
             throw ErrorReply.noSuchKey();
         }
-        long index = fromStart(in.whole(2), list.size());
+        long index = fromStart(in.longArgument(2), list.size());
         if (index < 0 || index >= list.size()) {
             throw new ErrorReply("ERR index out of range");
         }
@@ -199,7 +199,7 @@ public final class ListCommands {
     }
 
     private static void removeEqual(Invocation in) {
-        long count = in.whole(2);
+        long count = in.longArgument(2);
         StoredKey key = in.lookupWrite(1);
         ListValue list = in.list(key);
         if (key == null || list == null) {
@@ -219,8 +219,8 @@ public final class ListCommands {
     }
 
     private static void trim(Invocation in) {
-        long start = in.whole(2);
-        long end = in.whole(3);
+        long start = in.longArgument(2);
+        long end = in.longArgument(3);
         StoredKey key = in.lookupWrite(1);
         ListValue list = in.list(key);
         if (key != null && list != null) {

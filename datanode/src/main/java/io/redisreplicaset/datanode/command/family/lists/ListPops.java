@@ -89,7 +89,7 @@ final class ListPops {
         boolean wantsOne = in.count() == 2;
         long count = wantsOne
                 ? 1
-                : in.whole(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text());
+                : in.longArgument(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text());
         StoredKey key = in.lookupWrite(1);
         ListValue list = in.list(key);
         if (key == null || list == null) {
@@ -163,7 +163,7 @@ final class ListPops {
     /// @param countAt the argument index of `numkeys`
     /// @param waits true for BLMPOP, whose timeout comes first but is parsed last, as in Redis
     private static void popFromFirst(Invocation in, int countAt, boolean waits) {
-        int keys = (int) in.whole(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
+        int keys = (int) in.longArgument(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
         int whereAt = countAt + 1 + Math.min(keys, in.count());
         if (whereAt >= in.count()) {
             throw ErrorReply.syntax();
@@ -174,7 +174,7 @@ final class ListPops {
             if (!in.is(i, "count") || i + 1 == in.count() || i > whereAt + 1) {
                 throw ErrorReply.syntax();
             }
-            count = in.whole(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+            count = in.longArgument(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
         }
         long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
         for (int i = countAt + 1; i < whereAt; i++) {

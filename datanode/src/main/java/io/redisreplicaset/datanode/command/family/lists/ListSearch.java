@@ -103,16 +103,16 @@ final class ListSearch {
                 throw ErrorReply.syntax();
             }
             if (in.is(i, "rank")) {
-                rank = in.whole(i + 1);
+                rank = in.longArgument(i + 1);
                 if (rank == 0) {
                     throw new ErrorReply(
                             "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second"
                                     + " ... or use negative to start from the end of the list");
                 }
             } else if (in.is(i, "count")) {
-                max = in.whole(i + 1, 0, Long.MAX_VALUE, "ERR COUNT can't be negative");
+                max = in.longArgument(i + 1, 0, Long.MAX_VALUE, "ERR COUNT can't be negative");
             } else if (in.is(i, "maxlen")) {
-                maxLength = in.whole(i + 1, 0, Long.MAX_VALUE, "ERR MAXLEN can't be negative");
+                maxLength = in.longArgument(i + 1, 0, Long.MAX_VALUE, "ERR MAXLEN can't be negative");
             } else {
                 throw ErrorReply.syntax();
             }

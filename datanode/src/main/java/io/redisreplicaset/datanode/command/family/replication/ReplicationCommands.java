@@ -134,7 +134,7 @@ public final class ReplicationCommands {
             in.reply().ok();
             return;
         }
-        int port = (int) in.whole(2, 0, 65535, "ERR Invalid master port");
+        int port = (int) in.longArgument(2, 0, 65535, "ERR Invalid master port");
         boolean isKnown = in.node().replication().follow(in.text(1), port);
         if (isKnown) {
             in.reply().simple("OK Already connected to specified master");
@@ -150,7 +150,7 @@ public final class ReplicationCommands {
                     "ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica"
                             + " is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.");
         }
-        long wanted = in.whole(1);
+        long wanted = in.longArgument(1);
         long deadline = deadlineNanos(in, 2);
         long offset = in.client().lastWriteOffset();
         int reached = replication.replicasAt(offset);

@@ -30,8 +30,8 @@ final class WaitAofCommand implements BlockReason.AckCount {
     }
 
     static void run(Invocation in) {
-        boolean wantsLocal = in.whole(1, 0, 1, "ERR value is out of range, value must between 0 and 1") == 1;
-        int replicas = (int) in.whole(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
+        boolean wantsLocal = in.longArgument(1, 0, 1, "ERR value is out of range, value must between 0 and 1") == 1;
+        int replicas = (int) in.longArgument(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
         long deadline = ReplicationCommands.deadlineNanos(in, 3);
         if (in.node().replication().isReplica()) {
             throw new ErrorReply("ERR WAITAOF cannot be used with replica instances.");

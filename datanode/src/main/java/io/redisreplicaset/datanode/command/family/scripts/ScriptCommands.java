@@ -188,7 +188,7 @@ public final class ScriptCommands {
     }
 
     static void requireKeyCount(Invocation in) {
-        long count = in.whole(KEY_COUNT);
+        long count = in.longArgument(KEY_COUNT);
         if (count > in.count() - FIRST_KEY) {
             throw new ErrorReply("ERR Number of keys can't be greater than number of args");
         }
@@ -199,7 +199,7 @@ public final class ScriptCommands {
 
     /// Runs a script or function with the request's keys and arguments. `numkeys` must already be validated.
     static void run(Invocation in, ScriptCode code) {
-        int firstArgument = FIRST_KEY + (int) in.whole(KEY_COUNT);
+        int firstArgument = FIRST_KEY + (int) in.longArgument(KEY_COUNT);
         in.node().scripts().run(in, code, words(in, FIRST_KEY, firstArgument), words(in, firstArgument, in.count()));
     }
 

@@ -223,7 +223,7 @@ final class SetAlgebra {
     }
 
     private static void countCommon(Invocation in) {
-        long keys = in.whole(1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
+        long keys = in.longArgument(1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
         if (keys > in.count() - 2) {
             throw new ErrorReply("ERR Number of keys can't be greater than number of args");
         }
@@ -233,7 +233,7 @@ final class SetAlgebra {
             if (!in.is(i, "limit") || i + 1 == in.count()) {
                 throw ErrorReply.syntax();
             }
-            limit = in.whole(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+            limit = in.longArgument(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
         }
         long max = limit == 0 ? Long.MAX_VALUE : limit;
         long[] count = {0};

@@ -26,7 +26,7 @@ public enum ExpireTime {
     ///
     /// @throws ErrorReply if it is not a positive integer, or overflows in milliseconds
     public long positive(Invocation in, int index) {
-        long given = in.whole(index);
+        long given = in.longArgument(index);
         if (given <= 0) {
             throw ErrorReply.invalidExpire(in.spec().name());
         }
@@ -37,7 +37,7 @@ public enum ExpireTime {
     ///
     /// @throws ErrorReply if it is not an integer, or overflows in milliseconds
     public long any(Invocation in, int index) {
-        return atMillis(in, in.whole(index));
+        return atMillis(in, in.longArgument(index));
     }
 
     private long atMillis(Invocation in, long given) {

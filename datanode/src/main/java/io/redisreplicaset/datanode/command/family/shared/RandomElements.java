@@ -26,7 +26,7 @@ public final class RandomElements {
     ///
     /// @throws ErrorReply if it is not an integer or cannot be negated
     public static long count(Invocation in, int index) {
-        long count = in.whole(index);
+        long count = in.longArgument(index);
         if (count == Long.MIN_VALUE) {
             throw new ErrorReply("ERR value is out of range, value must between " + -MAX_COUNT + " and " + MAX_COUNT);
         }

@@ -39,7 +39,7 @@ public record ScanOptions(
             } else if (i + 1 == in.count()) {
                 throw ErrorReply.syntax();
             } else if (in.is(i, "count")) {
-                count = in.whole(++i);
+                count = in.longArgument(++i);
                 if (count < 1) {
                     throw ErrorReply.syntax();
                 }

@@ -49,8 +49,8 @@ record RangeQuery(
             if (in.is(i, "withscores") && !isStored) {
                 showsScores = true;
             } else if (in.is(i, "limit") && i + 2 < in.count()) {
-                offset = in.whole(i + 1);
-                max = in.whole(i + 2);
+                offset = in.longArgument(i + 1);
+                max = in.longArgument(i + 2);
                 hasLimit = true;
                 i += 2;
             } else if (given == Kind.ANY && in.is(i, "rev")) {
@@ -80,8 +80,8 @@ record RangeQuery(
                     showsScores,
                     UNUSED_BOUND,
                     UNUSED_BOUND,
-                    in.whole(firstEnd),
-                    in.whole(firstEnd + 1),
+                    in.longArgument(firstEnd),
+                    in.longArgument(firstEnd + 1),
                     offset,
                     max);
         }

@@ -172,7 +172,7 @@ final class SortedSetAlgebra {
     }
 
     private static int keys(Invocation in, int countAt) {
-        long keys = in.whole(countAt);
+        long keys = in.longArgument(countAt);
         if (keys < 1) {
             throw new ErrorReply(
                     "ERR at least 1 input key is needed for '" + in.spec().name() + "' command");
@@ -349,7 +349,7 @@ final class SortedSetAlgebra {
             if (!in.is(i, "limit") || i + 1 == in.count()) {
                 throw ErrorReply.syntax();
             }
-            limit = in.whole(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+            limit = in.longArgument(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
         }
         List<Source> sources = new ArrayList<>();
         HeapBudget budget = new HeapBudget(in);

@@ -97,7 +97,7 @@ final class SortedSetPops {
         }
         long max = in.count() == 2
                 ? 1
-                : in.whole(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text());
+                : in.longArgument(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text());
         StoredKey key = in.lookupWrite(1);
         SortedSetValue set = in.sortedSet(key);
         if (key == null || set == null || max == 0) {
@@ -160,7 +160,7 @@ final class SortedSetPops {
     /// @param countAt the argument index of `numkeys`
     /// @param waits true for BZMPOP, whose timeout comes first but is parsed last, as in Redis
     private static void popFromFirst(Invocation in, int countAt, boolean waits) {
-        int keys = (int) in.whole(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
+        int keys = (int) in.longArgument(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
         int whichAt = countAt + 1 + Math.min(keys, in.count());
         if (whichAt >= in.count() || (!in.is(whichAt, "min") && !in.is(whichAt, "max"))) {
             throw ErrorReply.syntax();
@@ -171,7 +171,7 @@ final class SortedSetPops {
             if (!in.is(i, "count") || i + 1 == in.count() || i > whichAt + 1) {
                 throw ErrorReply.syntax();
             }
-            max = in.whole(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+            max = in.longArgument(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
         }
         long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
         for (int i = countAt + 1; i < whichAt; i++) {

@@ -64,7 +64,7 @@ final class GroupClaims {
     private static long minIdle(Invocation in) {
         String errorText =
                 "ERR Invalid min-idle-time argument for " + in.spec().name().toUpperCase(Locale.ROOT);
-        return Math.max(0, in.whole(4, Long.MIN_VALUE, Long.MAX_VALUE, errorText));
+        return Math.max(0, in.longArgument(4, Long.MIN_VALUE, Long.MAX_VALUE, errorText));
     }
 
     /// The XCLAIM options after the IDs.
@@ -101,7 +101,7 @@ final class GroupClaims {
             } else if (hasMore && in.is(at, "retrycount")) {
                 deliveries = number(at, "RETRYCOUNT");
             } else if (hasMore && in.is(at, "lastid")) {
-                last = Ids.whole(in, at + 1);
+                last = Ids.parseStrict(in, at + 1);
             } else {
                 throw new ErrorReply("ERR Unrecognized XCLAIM option '" + in.text(at) + "'");
             }
@@ -110,7 +110,7 @@ final class GroupClaims {
 
         private long number(int at, String option) {
             String errorText = "ERR Invalid " + option + " option argument for XCLAIM";
-            return in.whole(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, errorText);
+            return in.longArgument(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, errorText);
         }
 
         /// Client clocks may be skewed, so a negative or future delivery time is replaced by the current time.
@@ -197,7 +197,7 @@ final class GroupClaims {
         boolean wantsIds = false;
         for (int i = 6; i < in.count(); i++) {
             if (in.is(i, "count") && i + 1 < in.count()) {
-                max = in.whole(++i, 1, MAX_COUNT, "ERR COUNT must be > 0");
+                max = in.longArgument(++i, 1, MAX_COUNT, "ERR COUNT must be > 0");
             } else if (in.is(i, "justid")) {
                 wantsIds = true;
             } else {

@@ -113,7 +113,7 @@ final class GroupCommands {
                 if (mayMakeStream && in.is(i, "mkstream")) {
                     makesStream = true;
                 } else if (in.is(i, "entriesread") && i + 1 < in.count()) {
-                    read = in.whole(++i);
+                    read = in.longArgument(++i);
                     StreamCommands.require(read >= GroupReader.UNKNOWN, "value for ENTRIESREAD must be positive or -1");
                 } else {
                     throw ErrorReply.subcommandSyntax(in.text(1), "XGROUP");
@@ -154,7 +154,7 @@ final class GroupCommands {
         if (in.is(4, "$")) {
             last = stream == null ? StreamId.FIRST : stream.reader().lastId();
         } else {
-            last = Ids.whole(in, 4);
+            last = Ids.parseStrict(in, 4);
         }
         if (stream == null) {
             stream = StreamValue.create(in.node().keyspace().values());
@@ -257,12 +257,12 @@ final class GroupCommands {
             throw ErrorReply.syntax();
         }
         boolean hasIdle = in.is(3, "idle");
-        long minIdle = hasIdle ? in.whole(4) : 0;
+        long minIdle = hasIdle ? in.longArgument(4) : 0;
         if (hasIdle && in.count() < 8) {
             throw ErrorReply.syntax();
         }
         int fromAt = hasIdle ? 5 : 3;
-        long max = in.whole(fromAt + 2);
+        long max = in.longArgument(fromAt + 2);
         StreamId from = Ids.from(in, fromAt);
         StreamId to = Ids.to(in, fromAt + 1);
         ConsumerGroup group = groupOf(in, in.stream(in.lookupRead(1)));

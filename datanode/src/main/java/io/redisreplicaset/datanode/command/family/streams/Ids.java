@@ -27,11 +27,11 @@ final class Ids {
     }
 
     /// Parses a stream ID: `milliseconds-sequence`, or just milliseconds for sequence 0.
-    static StreamId whole(Invocation in, int index) {
-        return whole(in.text(index), 0);
+    static StreamId parseStrict(Invocation in, int index) {
+        return parseStrict(in.text(index), 0);
     }
 
-    private static StreamId whole(String text, long missingSequence) {
+    private static StreamId parseStrict(String text, long missingSequence) {
         StreamId id = parse(text, missingSequence);
         if (id == null) {
             throw invalid();
@@ -65,7 +65,7 @@ final class Ids {
         return switch (in.text(index)) {
             case "-" -> StreamId.FIRST;
             case "+" -> StreamId.LAST;
-            default -> whole(in.text(index), missingSequence);
+            default -> parseStrict(in.text(index), missingSequence);
         };
     }
 
@@ -78,7 +78,7 @@ final class Ids {
         if (!isExclusive(in, index)) {
             return any(in, index, 0);
         }
-        StreamId before = whole(in.text(index).substring(1), 0);
+        StreamId before = parseStrict(in.text(index).substring(1), 0);
         if (before.equals(StreamId.LAST)) {
             throw new ErrorReply("ERR invalid start ID for the interval");
         }
@@ -90,7 +90,7 @@ final class Ids {
         if (!isExclusive(in, index)) {
             return any(in, index, -1);
         }
-        StreamId behind = whole(in.text(index).substring(1), -1);
+        StreamId behind = parseStrict(in.text(index).substring(1), -1);
         if (behind.equals(StreamId.FIRST)) {
             throw new ErrorReply("ERR invalid end ID for the interval");
         }

@@ -58,7 +58,7 @@ final class ReadOptions {
             return at + 2;
         }
         if (more >= 1 && in.is(at, "count")) {
-            max = Math.max(0, in.whole(at + 1));
+            max = Math.max(0, in.longArgument(at + 1));
             return at + 2;
         }
         if (more >= 1 && in.is(at, "streams")) {
@@ -76,7 +76,7 @@ final class ReadOptions {
         }
         if (more >= 1 && in.is(at, "claim")) {
             requireGroup("CLAIM");
-            minIdleMillis = in.whole(
+            minIdleMillis = in.longArgument(
                     at + 1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR min-idle-time is not an integer or out of range");
             StreamCommands.require(minIdleMillis >= 0, "min-idle-time must be a positive integer");
             return at + 2;

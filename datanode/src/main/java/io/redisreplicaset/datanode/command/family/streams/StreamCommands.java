@@ -80,7 +80,7 @@ public final class StreamCommands {
             if (!in.is(i, "count") || i + 1 == in.count()) {
                 throw ErrorReply.syntax();
             }
-            max = Math.max(0, in.whole(i + 1));
+            max = Math.max(0, in.longArgument(i + 1));
         }
         StreamValue stream = in.stream(in.lookupRead(1));
         if (stream == null) {
@@ -115,21 +115,21 @@ public final class StreamCommands {
     static StreamId[] ids(Invocation in, int first) {
         StreamId[] ids = new StreamId[in.count() - first];
         for (int i = 0; i < ids.length; i++) {
-            ids[i] = Ids.whole(in, first + i);
+            ids[i] = Ids.parseStrict(in, first + i);
         }
         return ids;
     }
 
     private static void setId(Invocation in) {
-        StreamId id = Ids.whole(in, 2);
+        StreamId id = Ids.parseStrict(in, 2);
         StreamId deleted = StreamId.FIRST;
         long added = GroupReader.UNKNOWN;
         for (int i = 3; i < in.count(); i += 2) {
             if (i + 1 < in.count() && in.is(i, "entriesadded")) {
-                added = in.whole(i + 1);
+                added = in.longArgument(i + 1);
                 require(added >= 0, "entries_added must be positive");
             } else if (i + 1 < in.count() && in.is(i, "maxdeletedid")) {
-                deleted = Ids.whole(in, i + 1);
+                deleted = Ids.parseStrict(in, i + 1);
                 require(
                         !id.isBefore(deleted),
                         "The ID specified in XSETID is smaller than the provided max_deleted_entry_id");

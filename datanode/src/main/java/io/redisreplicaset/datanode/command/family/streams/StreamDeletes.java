@@ -50,7 +50,7 @@ final class StreamDeletes {
                 if (given != null && policy == null) {
                     policy = given;
                 } else if (in.is(i, "ids") && i + 1 < in.count()) {
-                    long count = in.whole(++i, 1, Long.MAX_VALUE, "ERR Number of IDs must be a positive integer");
+                    long count = in.longArgument(++i, 1, Long.MAX_VALUE, "ERR Number of IDs must be a positive integer");
                     StreamCommands.require(
                             count < in.count() - i, "The `numids` parameter must match the number of arguments");
                     firstId = i + 1;
@@ -96,7 +96,7 @@ final class StreamDeletes {
         EntryRemoval removal = new EntryRemoval(in, stream, options.policy);
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < options.ids; i++) {
-            outcomes.add(plan.apply(removal, Ids.whole(in, options.firstId + i)));
+            outcomes.add(plan.apply(removal, Ids.parseStrict(in, options.firstId + i)));
         }
         reply(in, outcomes);
         removal.commit("xdel");

@@ -87,7 +87,7 @@ final class StreamInfo {
         if (isFull && ((in.count() != 4 && !hasCount) || !in.is(3, "full") || (hasCount && !in.is(4, "count")))) {
             throw ErrorReply.subcommandSyntax(in.text(1), "XINFO");
         }
-        long max = hasCount ? in.whole(5) : DEFAULT_COUNT;
+        long max = hasCount ? in.longArgument(5) : DEFAULT_COUNT;
         RespWriter reply = in.reply();
         StreamReader reader = stream.reader();
         reply.map(isFull ? 9 : 10);

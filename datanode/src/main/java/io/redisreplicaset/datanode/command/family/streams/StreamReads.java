@@ -93,7 +93,7 @@ final class StreamReads {
             case ">" ->
                 throw new ErrorReply("ERR The > ID can be specified only when calling XREADGROUP using the GROUP"
                         + " <group> <consumer> option.");
-            default -> Ids.whole(in, options.idAt(keyIndex));
+            default -> Ids.parseStrict(in, options.idAt(keyIndex));
         };
     }
 
@@ -171,7 +171,7 @@ final class StreamReads {
         ConsumerGroupChanges work = work(in, options, keyIndex);
         if (!in.is(options.idAt(keyIndex), ">")) {
             begin(in, keyIndex);
-            deliveries.writePending(work, Ids.whole(in, options.idAt(keyIndex)), options.max());
+            deliveries.writePending(work, Ids.parseStrict(in, options.idAt(keyIndex)), options.max());
             return;
         }
         boolean hasNew = work.stream.highestId().isAfter(work.group.lastId());
@@ -226,7 +226,7 @@ final class StreamReads {
                     + " $ ID would just return an empty result set.");
         }
         if (!in.is(options.idAt(keyIndex), ">")) {
-            Ids.whole(in, options.idAt(keyIndex));
+            Ids.parseStrict(in, options.idAt(keyIndex));
         }
         return new ConsumerGroupChanges(in, keyIndex, stream, group);
     }

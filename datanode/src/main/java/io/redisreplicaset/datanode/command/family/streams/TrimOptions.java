@@ -60,7 +60,7 @@ final class TrimOptions {
             return parseBound(at);
         }
         if (hasMore && in.is(at, "limit")) {
-            limit = in.whole(at + 1);
+            limit = in.longArgument(at + 1);
             StreamCommands.require(limit >= 0, "The LIMIT argument must be >= 0.");
             hasLimit = true;
             return at + 2;
@@ -93,10 +93,10 @@ final class TrimOptions {
         isApproximate = hasSign && in.is(at + 1, "~");
         boundAt = hasSign ? at + 2 : at + 1;
         if (isByLength) {
-            max = in.whole(boundAt);
+            max = in.longArgument(boundAt);
             StreamCommands.require(max >= 0, "The MAXLEN argument must be >= 0.");
         } else {
-            min = Ids.whole(in, boundAt);
+            min = Ids.parseStrict(in, boundAt);
         }
         return boundAt + 1;
     }
@@ -161,7 +161,7 @@ final class TrimOptions {
             return isLater ? new StreamId(in.nowMillis(), 0) : last.next();
         }
         if (!generatesSequence()) {
-            return Ids.whole(in, idAt);
+            return Ids.parseStrict(in, idAt);
         }
         String text = in.text(idAt);
         StreamId first = Ids.parse(text.substring(0, text.length() - 2), 0);

@@ -48,7 +48,7 @@ final class LcsCommand {
                 } else if (in.is(i, "withmatchlen")) {
                     showsMatchLengths = true;
                 } else if (in.is(i, "minmatchlen") && i + 1 < in.count()) {
-                    minMatchLength = in.whole(++i);
+                    minMatchLength = in.longArgument(++i);
                 } else {
                     throw ErrorReply.syntax();
                 }
@@ -78,7 +78,7 @@ final class LcsCommand {
         // Apply Redis's size limit, which assumes 4 bytes per cell of the LCS table. This server needs far less memory,
         // but rejects the same inputs for compatibility.
         long cells = (firstLength + 1) * (secondLength + 1);
-        if (cells > in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES) / Integer.BYTES) {
+        if (cells > in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES) / Integer.BYTES) {
             throw new ErrorReply("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
         LongestCommonSubsequence common = first == null || second == null || firstLength == 0 || secondLength == 0

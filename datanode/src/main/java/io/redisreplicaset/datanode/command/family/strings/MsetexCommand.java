@@ -41,7 +41,7 @@ final class MsetexCommand {
     }
 
     private static void run(Invocation in) {
-        int keys = (int) in.whole(1, 1, Integer.MAX_VALUE, "ERR invalid numkeys value");
+        int keys = (int) in.longArgument(1, 1, Integer.MAX_VALUE, "ERR invalid numkeys value");
         if (keys > (in.count() - FIRST_KEY) / 2) {
             throw new ErrorReply("ERR wrong number of key-value pairs");
         }

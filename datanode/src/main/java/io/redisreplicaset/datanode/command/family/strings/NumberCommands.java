@@ -44,7 +44,7 @@ final class NumberCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
-                .runs(in -> add(in, in.whole(2))));
+                .runs(in -> add(in, in.longArgument(2))));
         table.add(define(CommandGroup.STRING, "decrby", 3, "1.0.0", "Subtracts an amount from a key's integer value.")
                 .arguments("key decrement:integer")
                 .complexity("O(1)")
@@ -61,7 +61,7 @@ final class NumberCommands {
     }
 
     private static void decrBy(Invocation in) {
-        long amount = in.whole(2);
+        long amount = in.longArgument(2);
         if (amount == Long.MIN_VALUE) {
             throw new ErrorReply("ERR decrement would overflow");
         }

@@ -271,15 +271,15 @@ public final class StringCommands {
     private static void requireAllowedLength(Invocation in, long length, long more) {
         long max = in.client().isUpstream()
                 ? Strings.MAX_BYTES
-                : in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES);
+                : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
         if (length > max || more > max - length) {
             throw new ErrorReply("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
         }
     }
 
     private static void getRange(Invocation in) {
-        long start = in.whole(2);
-        long end = in.whole(3);
+        long start = in.longArgument(2);
+        long end = in.longArgument(3);
         StoredString value = Invocation.string(in.lookupRead(1));
         long length = value == null ? 0 : value.length();
         if (value == null || (start < 0 && end < 0 && start > end)) {
@@ -296,7 +296,7 @@ public final class StringCommands {
     }
 
     private static void setRange(Invocation in) {
-        long offset = in.whole(2);
+        long offset = in.longArgument(2);
         if (offset < 0) {
             throw new ErrorReply("ERR offset is out of range");
         }

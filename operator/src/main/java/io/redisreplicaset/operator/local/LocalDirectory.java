@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// <dir>/<set>/<node>/        a node's data directory
 /// <dir>/<set>/<node>.log     a node's log
 /// ```
-final class LocalFolder implements AutoCloseable {
+final class LocalDirectory implements AutoCloseable {
     private static final int MAX_PID_CHARS = 20;
 
     private final Path directory;
@@ -38,7 +38,7 @@ final class LocalFolder implements AutoCloseable {
     private final boolean isNew;
     private final String password;
 
-    private LocalFolder(Path directory, FileChannel lockFile) throws IOException {
+    private LocalDirectory(Path directory, FileChannel lockFile) throws IOException {
         this.directory = directory;
         this.lockFile = lockFile;
         this.isNew = isUntouched(directory);
@@ -66,17 +66,17 @@ final class LocalFolder implements AutoCloseable {
 
     private static String readOrGenerate(Path file) throws IOException {
         if (!Files.exists(file)) {
-            Path whole = file.resolveSibling("password.new");
-            Files.deleteIfExists(whole);
-            Files.createFile(whole, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(whole, NodeSecret.generate(new SecureRandom()) + "\n");
-            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+            Path temporary = file.resolveSibling("password.new");
+            Files.deleteIfExists(temporary);
+            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(temporary, NodeSecret.generate(new SecureRandom()) + "\n");
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         }
         return Files.readString(file).strip();
     }
 
     /// @throws LocalRunException if the directory is not writable, or is locked by another process
-    static LocalFolder open(Path parent, String setName) throws LocalRunException {
+    static LocalDirectory open(Path parent, String setName) throws LocalRunException {
         Path directory = parent.resolve(setName).toAbsolutePath().normalize();
         try {
             Files.createDirectories(directory);
@@ -94,7 +94,7 @@ final class LocalFolder implements AutoCloseable {
             lockFile.truncate(0);
             lockFile.write(
                     ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
-            return new LocalFolder(directory, lockFile);
+            return new LocalDirectory(directory, lockFile);
         } catch (IOException unusable) {
             throw new LocalRunException(
                     "the directory " + directory + " cannot be used: " + reason(unusable)

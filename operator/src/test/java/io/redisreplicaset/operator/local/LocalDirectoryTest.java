@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class LocalFolderTest {
+final class LocalDirectoryTest {
     @TempDir
     private Path parent;
 
@@ -37,7 +37,7 @@ final class LocalFolderTest {
     }
 
     private boolean isNew() throws LocalRunException, IOException {
-        try (LocalFolder directory = LocalFolder.open(parent, "cache")) {
+        try (LocalDirectory directory = LocalDirectory.open(parent, "cache")) {
             return directory.isNew();
         }
     }
