@@ -48,7 +48,7 @@ final class RefusedSnapshotIT {
             toRedis.del("shopping");
             node.awaitSyncedWith(redis);
             assertThat(node.digest()).isEqualTo(redis.digest());
-            // The same write in the replication stream is logged as critical, because the replica now diverges.
+            // The same write in the replication stream is logged as critical, because the replica cannot apply it.
             toRedis.rpush("shopping", "milk");
             node.awaitLog("== CRITICAL == This replica is sending an error to its master");
             Awaitility.await()

@@ -233,7 +233,7 @@ public record CoordinatorState(
         return backOffUntil.filter(until -> until.isAfter(now)).isPresent();
     }
 
-    boolean owns(Attempt open) {
+    public boolean owns(Attempt open) {
         return open.coordinator().equals(coordinator);
     }
 }

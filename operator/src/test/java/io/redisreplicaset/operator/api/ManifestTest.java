@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.api;
 import java.util.ArrayList;
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

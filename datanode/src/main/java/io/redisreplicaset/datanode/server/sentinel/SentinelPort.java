@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server.sentinel;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 
 import io.redisreplicaset.datanode.command.SidePort;
 import io.redisreplicaset.datanode.command.client.Client;
@@ -143,7 +144,7 @@ public final class SentinelPort implements EventLoopTask {
         var self = new SentinelEmulation.Self(
                 new Address(ownHost, nodePort), isCutOff, activity.busyMillis(), activity.stalledMillis());
         for (SentinelEffect.Announce each : emulation.update(status, self)) {
-            side.pubSub().publish(Ascii.bytes(each.event()), each.payload().getBytes(StandardCharsets.UTF_8));
+            side.pubSub().publish(Ascii.bytes(each.event()), LosslessUtf8.encode(each.payload()));
         }
         if (isNewEpoch && !emulation.namesMaster()) {
             // The new epoch already has a master. Poll the peers now to learn which one it is.

@@ -81,7 +81,9 @@ final class SortedSetAlgebra {
     }
 
     /// The parsed AGGREGATE and WITHSCORES options, and the weighted inputs.
-    private record Options(DoubleBinaryOperator aggregate, boolean showsScores, List<Source> sources) {}
+    ///
+/// @param namesCount the request has AGGREGATE COUNT, which Redis 7.0 refuses even if a later option overrides it
+private record Options(DoubleBinaryOperator aggregate, boolean showsScores, boolean namesCount, List<Source> sources) {}
 
     static void register(CommandTable table) {
         table.add(define(
@@ -203,7 +205,7 @@ final class SortedSetAlgebra {
         Arrays.fill(weights, 1);
         DoubleBinaryOperator aggregate = SortedSetAlgebra::sum;
         boolean showsScores = false;
-        boolean isCounted = false;
+        boolean isCounted = false; boolean namesCount = false;
 
         for (int i = countAt + keys + 1; i < in.count(); i++) {
             if (operation != Operation.DIFF && in.is(i, "weights") && i + keys < in.count()) {
@@ -215,7 +217,7 @@ final class SortedSetAlgebra {
                 }
             } else if (operation != Operation.DIFF && in.is(i, "aggregate") && i + 1 < in.count()) {
                 aggregate = aggregate(in, ++i);
-                isCounted = in.is(i, "count");
+                isCounted = in.is(i, "count"); namesCount |= isCounted;
             } else if (!isStored && in.is(i, "withscores")) {
                 showsScores = true;
             } else {
@@ -226,7 +228,7 @@ final class SortedSetAlgebra {
         for (int key = 0; key < keys; key++) {
             sources.add(new Source(values.get(key), weights[key], isCounted));
         }
-        return new Options(aggregate, showsScores, sources);
+        return new Options(aggregate, showsScores, namesCount, sources);
     }
 
     private static DoubleBinaryOperator aggregate(Invocation in, int index) {
@@ -334,7 +336,7 @@ final class SortedSetAlgebra {
         Options options = parse(in, 2, operation, true);
         SortedSetValue result = result(in, operation, options);
         long size = result.size();
-        if (options.sources.getFirst().isCounted()) {
+        if (options.namesCount) {
             ResultPropagation.store(in, 1, result, in.spec().name());
         } else {
             in.store(1, result, KeyspaceEvents.SORTED_SET, in.spec().name());
@@ -357,7 +359,7 @@ final class SortedSetAlgebra {
             budget.take(in.bytes(i));
             sources.add(new Source(source(in, i), 1, false));
         }
-        Options options = new Options(SortedSetAlgebra::sum, false, sources);
+        Options options = new Options(SortedSetAlgebra::sum, false, false, sources);
         in.reply().integer(intersect(in, options, limit == 0 ? Long.MAX_VALUE : limit, (_, _) -> {}));
     }
 }

@@ -113,7 +113,8 @@ final class ConsumerGroupChanges {
         StreamReader reader = stream.reader();
         long read = group.read();
         if (read != GroupReader.UNKNOWN && !reader.hasTombstonesFrom(id)) {
-            read++;
+            // Replicas refuse a negative counter, so it must not overflow.
+read = read == Long.MAX_VALUE ? read : read + 1;
         } else if (reader.added() != 0) {
             read = reader.addedUpTo(id);
         }
