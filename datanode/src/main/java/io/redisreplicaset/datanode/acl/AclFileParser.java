@@ -59,9 +59,10 @@ final class AclFileParser {
         }
     }
 
-    /// Applies one user's rules and collects the errors. Every unknown command or category is reported. Of other
-    /// errors only the first is, because it may have caused the rest, and without its rule, which may be a
-    /// password.
+    /// Applies one user's ACL rules and collects the errors.
+    ///
+    /// Every unknown command or category is reported. For other errors, only the first is reported, because it may
+    /// have caused the rest. That report does not quote the rule, which may be a password.
     private void apply(String place, Rules rules, List<String> words) {
         List<String> others = new ArrayList<>();
         for (String word : words) {

@@ -33,9 +33,11 @@ public final class AclLog {
         }
     }
 
-    /// @param reason `command`, `key`, `channel` or `auth`
-    /// @param object the denied command, key or channel, in [RuleText] encoding
-    /// @param user the user name of the attempt
+    /// A denied request or a failed login.
+    ///
+    /// @param reason what was denied: `command`, `key`, `channel` or `auth`
+    /// @param object the denied command, key or channel, with one character per byte ([RuleText])
+    /// @param user the name of the user that was denied
     public record Event(String reason, Context context, String object, String user) {
         public Event {
             object = shortened(object);

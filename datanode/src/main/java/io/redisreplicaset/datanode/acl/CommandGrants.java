@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class CommandGrants {
     private final KnownCommands known;
 
-    /// One bit per command number, set if the command is allowed. The last bit is [KnownCommands#futureCommands].
+    /// One bit per command, set if the command is allowed. One extra bit at the end stands for commands that future
+    /// releases may add ([KnownCommands#futureCommands]).
     private final BitSet granted;
 
-    /// The allowed first arguments of otherwise denied commands, as in `+select|0`.
+    /// For each denied command, the first arguments with which it is still allowed. For example, the ACL rule
+    /// `+select|0` allows only SELECT 0.
     private final Map<Integer, Set<String>> firstArguments = new TreeMap<>();
 
     /// The denied [OtherVersionNames] that this server lacks. They stay in saved rules, for a release that has them.
@@ -101,9 +103,10 @@ final class CommandGrants {
                 && words.stream().anyMatch(RuleText.of(request.bytes(1))::equalsIgnoreCase);
     }
 
-    /// Formats these permissions as a short list of ACL rules. Starts with `+@all` or `-@all`, greedily adds the
-    /// categories that bring the list closer to the actual permissions, then corrects the rest with per-command
-    /// rules.
+    /// Formats these permissions as a short list of ACL rules, such as `-@all +@read -keys`.
+    ///
+    /// The list starts with `+@all` or `-@all`. Category rules are then added as long as they improve the match.
+    /// Rules for single commands fix the remaining differences.
     String rules() {
         boolean adds = !granted.get(known.futureCommands().number());
         CommandGrants made = new CommandGrants(known);
@@ -136,8 +139,11 @@ final class CommandGrants {
         return rules.toString();
     }
 
-    /// Picks the next category for a `+@category` rule (`-@category` unless `adds`): the one that gives the fewest
-    /// commands the wrong permission. Null if every category would be wrong for at least half of its commands.
+    /// Picks the ACL category that best matches these permissions, for printing them as rules. The rule will be
+    /// `+@category` if `adds` is true, and `-@category` otherwise.
+    ///
+    /// The best category gives the fewest commands the wrong permission. Returns null if no category is right for
+    /// more than half of its commands.
     private @Nullable Category bestOf(Set<Category> unused, boolean adds) {
         Category best = null;
         int minWrong = Integer.MAX_VALUE;

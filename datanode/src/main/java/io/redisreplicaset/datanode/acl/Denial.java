@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.acl;
 
 /// The reason why ACL rules deny a request.
 ///
-/// @param at the argument index of the denied key or channel; 0 if the command itself is denied
+/// @param at the index of the request argument that names the denied key or channel; 0 if the command is denied
 public record Denial(Reason reason, int at) {
     /// Ordered from least to most specific.
     public enum Reason {

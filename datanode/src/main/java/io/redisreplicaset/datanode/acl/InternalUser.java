@@ -4,10 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The internal users of a replica set, each limited to the commands that it needs. ACL rules cannot change them.
+/// The built-in users as which the operator, other data nodes and backup jobs log in. Each may run only the commands
+/// that it needs, and ACL rules cannot change that.
 ///
-/// None may read or write keys: their connections survive a role change, so a writer would keep using a deposed master.
-@SuppressWarnings("ImmutableEnumChecker") // the rules of these users cannot be changed
+/// These users may not read or write keys. Their connections stay open after a failover, so their writes would keep
+/// going to the old master.
+@SuppressWarnings("ImmutableEnumChecker") // safe: the ACL rules of these users never change
 public enum InternalUser {
     /// The operator's user. It may choose the master, but may not fetch the data with SYNC or PSYNC.
     OPERATOR(
@@ -15,10 +17,10 @@ public enum InternalUser {
             Set.of("replicaset", "info", "bgsave"),
             Set.of("status", "watch", "fence", "promote", "follow", "expect", "pause", "peers", "profile", "source")),
 
-    /// A peer data node: replicates, acknowledges offsets and hands off client sessions.
+    /// The user for other data nodes. They may replicate, acknowledge offsets and transfer client sessions.
     NODE("replicaset:node", Set.of("replicaset", "replconf", "psync"), Set.of("heartbeat", "client", "carry")),
 
-    /// A backup job: fetches an RDB snapshot, and does not vote.
+    /// The user for backup jobs. A job downloads an RDB snapshot as a replica would, but has no vote in elections.
     BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync"), Set.of("status"));
 
     private static final Set<String> ALWAYS_ALLOWED = Set.of("acl|whoami", "auth", "hello", "ping", "quit", "reset");
@@ -27,7 +29,7 @@ public enum InternalUser {
     private final Set<String> subcommands;
     private final User user;
 
-    /// @param subcommands the allowed subcommands of `REPLICASET`
+    /// @param subcommands the subcommands of the internal `REPLICASET` command that this user may run
     InternalUser(String name, Set<String> commands, Set<String> subcommands) {
         this.commands = commands;
         this.subcommands = subcommands;
@@ -46,8 +48,10 @@ public enum InternalUser {
         return commands.contains(command) || ALWAYS_ALLOWED.contains(command);
     }
 
-    /// Whether a lower-case `REPLICASET` subcommand is reserved for other internal users. False for an unknown one, so
-    /// that a caller from a newer release gets an "unknown subcommand" error.
+    /// Whether this `REPLICASET` subcommand (in lower case) is allowed only for other internal users.
+    ///
+    /// Returns false for an unknown subcommand. A caller from a newer release then gets "unknown subcommand"
+    /// instead of a permission error.
     public boolean isBarredFrom(String subcommand) {
         return !subcommands.contains(subcommand)
                 && Stream.of(values()).anyMatch(other -> other.subcommands.contains(subcommand));

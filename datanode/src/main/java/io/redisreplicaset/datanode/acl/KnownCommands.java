@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// All commands that rules can name, in the order of their names. A command comes before its subcommands.
 public final class KnownCommands {
-    /// An empty command list, for built-in users, whose rules name no commands.
+    /// An empty command list. It is enough for built-in users, because their ACL rules never mention a command by name.
     static final KnownCommands NONE = new KnownCommands(List.of());
 
     private final Map<String, KnownCommand> byName = new LinkedHashMap<>();
@@ -59,17 +59,17 @@ public final class KnownCommands {
         return command != null ? command : byName.get(Ascii.lowerCase(name));
     }
 
-    /// A placeholder for all commands that future releases may add.
+    /// A placeholder for all commands that future releases may add. The ACL rule `+@all` allows these too.
     KnownCommand futureCommands() {
         return futureCommands;
     }
 
-    /// The numbers of the commands in a category. The caller must not modify the result.
+    /// The commands in an ACL category, as one bit per command. The caller must not modify the result.
     BitSet membersOf(Category category) {
         return Objects.requireNonNull(members.get(category));
     }
 
-    /// The numbers of a command and its subcommands. The caller must not modify the result.
+    /// A command and its subcommands, as one bit per command. The caller must not modify the result.
     BitSet withSubcommands(KnownCommand command) {
         return withSubcommands.get(command.number());
     }

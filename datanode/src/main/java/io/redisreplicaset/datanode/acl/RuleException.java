@@ -38,7 +38,8 @@ public final class RuleException extends Exception {
         return new RuleException(message, isAboutUnknownName ? message : reason, rule, isAboutUnknownName);
     }
 
-    /// Whether the rule names an unknown command or category. Such a rule contains no secret.
+    /// Whether the invalid ACL rule names an unknown command or category. Such a rule is not a password, so it is
+    /// safe to show in an error message.
     boolean isAboutUnknownName() {
         return isAboutUnknownName;
     }

@@ -224,7 +224,7 @@ public final class Rules {
         return closest;
     }
 
-    /// Whether one selector both allows the request and grants read access to all keys.
+    /// Whether the user has an ACL selector that allows this request and also allows reading all keys.
     boolean readsEveryKey(String name, Request request, List<NamedKey> keys) {
         KnownCommand command = command(name);
         return selectors.stream()
@@ -236,7 +236,7 @@ public final class Rules {
         return command == null ? known.futureCommands() : command;
     }
 
-    /// Whether these rules still allow every channel pattern that `before` allowed.
+    /// Whether these ACL rules allow every Pub/Sub channel pattern that the user's previous rules (`before`) allowed.
     public boolean keepsChannelsOf(Rules before) {
         if (selectors.stream().anyMatch(Selector::allowsAllChannels)) {
             return true;

@@ -210,7 +210,7 @@ public final class Selector {
                         : channels.values().stream().anyMatch(glob -> glob.matches(name)));
     }
 
-    /// Whether this selector grants read access to all keys, including those that no argument names.
+    /// Whether this ACL selector allows reading all keys, as `~*` and `%R~*` do.
     boolean readsEveryKey() {
         KeyGrant all = keys.get("*");
         return allowsAllKeys || (all != null && all.access().includes(KeyAccess.READ));

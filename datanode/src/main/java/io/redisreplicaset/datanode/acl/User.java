@@ -24,14 +24,14 @@ public final class User {
         this.heapBytes = heapBytes(name, rules);
     }
 
-    /// Creates an internal user, whose permissions are fixed and do not come from ACL rules.
+    /// Creates a built-in user, such as the operator's. Its permissions are fixed and do not come from ACL rules.
     User(String name, InternalUser internalUser) {
         this.name = name;
         this.internalUser = internalUser;
         this.rules = Rules.unrestricted(KnownCommands.NONE);
     }
 
-    /// Null unless this is an internal user of the replica set.
+    /// Which built-in user this is (operator, data node or backup job); null for a normal ACL user.
     public @Nullable InternalUser internalUser() {
         return internalUser;
     }
@@ -80,7 +80,8 @@ public final class User {
         return rules.denial(command, request, keys);
     }
 
-    /// Whether the request is allowed and may also read keys that are not among its arguments.
+    /// Whether this user may run the request with read access to all keys. SORT with BY or GET needs that, because
+    /// it reads keys that are not among its arguments.
     public boolean readsEveryKey(String command, Request request, List<NamedKey> keys) {
         return internalUser == null && rules.readsEveryKey(command, request, keys);
     }

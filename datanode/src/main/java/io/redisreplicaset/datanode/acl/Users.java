@@ -46,7 +46,7 @@ public final class Users {
         return Collections.unmodifiableCollection(byName.values());
     }
 
-    /// Records which users the operator manages through the replica set's runtime configuration.
+    /// Records the names of the ACL users that the operator manages.
     public void managed(Set<String> names) {
         managed = Set.copyOf(names);
     }
@@ -71,7 +71,8 @@ public final class Users {
 
     /// Creates or modifies a user within a memory limit, so that clients cannot exhaust the heap.
     ///
-    /// @param maxBytes the heap limit for all users together. It never rejects a change that adds no bytes
+    /// @param maxBytes the heap limit for all users together. Only changes that need more memory are checked
+    ///     against it
     public Rules set(String name, List<String> words, long maxBytes) throws RuleException {
         requireValidName(name);
         User user = byName.get(name);
@@ -144,7 +145,8 @@ public final class Users {
         return after;
     }
 
-    /// Whether the `default` user has its initial rules, apart from the `requirepass` password.
+    /// Whether the `default` user is unmodified: it has all permissions, and its only password is that of
+    /// `requirepass`.
     public boolean isDefaultPlain(String password) {
         return defaultUser
                 .rules()

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.buffer;
 
-/// A consumer of a byte sequence that is partly on the heap and partly [SharedBytes]. It only borrows what it receives.
+/// Receives output as a series of heap arrays and off-heap buffers ([SharedBytes]). The caller still owns each one, so
+/// a sink must copy or retain any that it keeps.
 @FunctionalInterface
 public interface ByteSink {
     int COPY_BYTES = 64 * 1024;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A byte sequence in immutable chunks. Unlike one growing array it never needs a multiple of its size. Holds a
-/// reference to each of its [SharedBytes] until [#clear].
+/// A byte sequence stored as a list of immutable chunks. This avoids the extra memory that a single array needs while
+/// it is resized. Off-heap chunks ([SharedBytes]) are retained until [#clear] is called.
 public final class Chunks implements ByteSink {
     private sealed interface Chunk {}
 
@@ -68,7 +68,7 @@ public final class Chunks implements ByteSink {
         }
     }
 
-    /// Returns one `ByteBuffer` view per chunk. Any thread may read the views until [#clear] is called.
+    /// Wraps each chunk in a `ByteBuffer`, without copying. Any thread may read these buffers until [#clear] is called.
     public List<ByteBuffer> asByteBuffers() {
         List<ByteBuffer> views = new ArrayList<>(all.size());
         for (Chunk chunk : all) {

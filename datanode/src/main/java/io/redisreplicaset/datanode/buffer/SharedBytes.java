@@ -9,15 +9,15 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Reference-counted bytes outside the Java heap. They do not change once a second holder has them, so any thread may
-/// read and release them.
+/// A reference-counted buffer outside the Java heap. Its contents never change once it is shared, so any thread may
+/// read and release it.
 ///
-/// A method that receives an instance only borrows it, and calls [#retain] to keep it.
+/// A method that receives a buffer must call [#retain] to keep it after returning.
 public final class SharedBytes {
-    /// The smallest value that is passed around as shared off-heap bytes. Copying a shorter one is cheaper.
+    /// Values of at least this size are kept off-heap and passed by reference. Smaller values are cheaper to copy.
     public static final int MIN_BYTES = 1 << 20;
 
-    /// Allocates uninitialized bytes, which the caller fills and releases.
+    /// Allocates uninitialized off-heap buffers. The caller fills each buffer and must release it.
     @FunctionalInterface
     public interface Source {
         /// @return null if there is not enough memory for `length` bytes
@@ -61,7 +61,7 @@ public final class SharedBytes {
         MemorySegment.copy(liveSegment(), ValueLayout.JAVA_BYTE, from, target, offset, length);
     }
 
-    /// A view that is valid while the caller holds a reference.
+    /// Wraps these bytes in a `ByteBuffer`, without copying. It is valid until the caller releases this object.
     public ByteBuffer asByteBuffer() {
         return liveSegment().asByteBuffer();
     }

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.buffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records the positions in a heap array at which large off-heap values ([SharedBytes]) are inserted when the array is
-/// written out, so that they need not be copied into it. Holds a reference to each value.
+/// Lets an output buffer include large off-heap values ([SharedBytes]) without copying them. This class retains each
+/// value and records its position in the buffer. The values are inserted when the buffer is written out.
 public final class Splices {
     private record Splice(int position, SharedBytes bytes) {}
 
@@ -22,14 +22,14 @@ public final class Splices {
                 .sum();
     }
 
-    /// @param position the array index at which `shared` is inserted on output; must not decrease between calls
+    /// @param position where in the output buffer the off-heap value belongs. Values must be added in position order
     public void add(int position, SharedBytes shared) {
         shared.retain();
         all.add(new Splice(position, shared));
         bytes += shared.length();
     }
 
-    /// Removes and releases the off-heap values that were to be inserted after array index `position`.
+    /// Drops and releases the off-heap values that belong after `position` in the output buffer.
     public void truncate(int position) {
         while (bytes > 0 && all.getLast().position > position) {
             SharedBytes last = all.removeLast().bytes;
@@ -38,7 +38,8 @@ public final class Splices {
         }
     }
 
-    /// Shifts the recorded insertion points after the caller has inserted `count` bytes into its array at `position`.
+    /// Call this after inserting `count` bytes into the output buffer at `position`. Off-heap values that belong
+    /// after that point are shifted by `count`.
     public void inserted(int position, int count) {
         if (bytes > 0) {
             all.replaceAll(each -> each.position > position ? new Splice(each.position + count, each.bytes) : each);

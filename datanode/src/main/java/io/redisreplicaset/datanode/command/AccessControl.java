@@ -98,7 +98,7 @@ public final class AccessControl {
 
     /// Records a failed authentication in the ACL log.
     ///
-    /// @param user the user name in [RuleText] encoding
+    /// @param user the user name, with one character per byte ([RuleText])
     public void logFailedLogin(Invocation in, String user) {
         logDenial(in.client(), "auth", contextOf(in.client()), RuleText.of(in.bytes(0)), user);
     }
@@ -248,8 +248,10 @@ public final class AccessControl {
         return present;
     }
 
-    /// The `user` lines for `redis.conf`. Omits `default` if `requirepass` fully describes it, because its line would
-    /// override a later change of `requirepass`.
+    /// The `user` lines that CONFIG REWRITE writes to `redis.conf`.
+    ///
+    /// The `default` user is left out if only `requirepass` has changed it. Otherwise a `user default` line would
+    /// override any later change of `requirepass`.
     public List<String> linesForConfig() {
         if (file != null) {
             return List.of();

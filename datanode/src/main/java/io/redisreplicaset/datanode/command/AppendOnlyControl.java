@@ -18,27 +18,28 @@ public interface AppendOnlyControl {
     /// DEBUG AOF-FLUSH-SLEEP: delays each AOF write by `nanos`.
     void delayWrites(long nanos);
 
-    /// Requests an fsync of all changes so far, regardless of `appendfsync`.
+    /// Requests an fsync of all AOF changes so far, regardless of `appendfsync`.
     ///
-    /// @return a check for whether the fsync has completed; always false if the AOF is off
+    /// @return a supplier that returns true once the fsync has completed. It stays false if the AOF is off
     BooleanSupplier syncSoon();
 
-    /// The offset in the current replication stream up to which the AOF is fsynced; -1 if none of it is.
+    /// The replication offset up to which the AOF is fsynced; -1 if nothing from the current replication stream has
+    /// been fsynced.
     long syncedOffset();
 
-    /// Signals that the data set was replaced, or changed without a propagated command, so the AOF needs a new base.
+    /// Signals that the AOF must be rewritten. The data set was replaced, or changed in a way that the AOF did not log.
     void dataIsReplaced();
 
     /// Whether the AOF was enabled but its first base file is not written yet.
     boolean awaitsFirstBase();
 
-    /// At shutdown, blocks until all changes are on disk or the write has failed.
+    /// At shutdown, blocks until all changes are in the AOF on disk, or writing has failed.
     ///
-    /// @param mayWriteBase whether to write a base file if the AOF has none, or if a replica set member's last
-    ///     write fails
+    /// @param mayWriteBase whether a new AOF base file may be written. One is needed if the AOF has none yet, or if
+    ///     the final append fails on a replica set member
     void flushForExit(boolean mayWriteBase);
 
-    /// The implementation for an engine without a disk.
+    /// A stub for a server that has no disk, and so no AOF.
     AppendOnlyControl NONE = new AppendOnlyControl() {
         private static final String NO_DISK = "ERR Persistence is not available on this server";
 

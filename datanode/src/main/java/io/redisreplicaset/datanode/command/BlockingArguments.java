@@ -47,10 +47,10 @@ final class BlockingArguments {
         return (long) Math.ceil(seconds * 1000) * 1_000_000;
     }
 
-    /// Blocks the client until one of the keys changes. In a transaction or the replication stream, replies null
-    /// instead.
+    /// Blocks the client until one of the keys changes. Commands in a transaction or from the master must not
+    /// block, so they get a null reply at once.
     ///
-    /// @param again the request to retry after the change
+    /// @param again the request to retry after a key changes
     static void forKeys(
             Invocation in,
             Request again,

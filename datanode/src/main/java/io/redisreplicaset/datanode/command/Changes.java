@@ -49,7 +49,7 @@ public final class Changes {
         }
     }
 
-    /// The heap usage of the commands that are propagated instead of the request.
+    /// The heap used by the rewritten commands that go to replicas and the AOF in place of the original request.
     long heapBytes() {
         return HeapBudget.ofChanges(instead.size(), insteadBytes);
     }

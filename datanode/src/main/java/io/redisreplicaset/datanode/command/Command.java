@@ -18,7 +18,7 @@ public final class Command {
     /// Looks up the flags declared by the script or function that a request runs.
     @FunctionalInterface
     public interface Declaration {
-        /// Returns null if the script declares no flags.
+        /// Returns the flags (such as `no-writes`) of the script that the request runs; null if it declares none.
         @Nullable
         Set<ScriptFlag> of(ServerContext node, Request request);
     }
@@ -29,7 +29,7 @@ public final class Command {
     private final @Nullable BiPredicate<ServerContext, Request> replicates;
     private final Map<String, Command> subcommands = new HashMap<>();
 
-    /// Cached, so that an ordinary request outside MULTI allocates nothing.
+    /// This command's flags when it runs outside MULTI. They are cached to avoid an allocation per request.
     private final EffectiveFlags flagsOutsideMulti;
 
     Command(
@@ -62,7 +62,7 @@ public final class Command {
         return scriptFlags == null ? spec : spec.withScriptFlags(scriptFlags);
     }
 
-    /// The flags of one request, given the client's open MULTI transaction, or null outside of one.
+    /// Returns the command flags that apply to this request. `transaction` is the client's open MULTI, or null.
     public EffectiveFlags flagsFor(ServerContext node, Request request, @Nullable Transaction transaction) {
         return transaction == null && replicates == null && declaration == null
                 ? flagsOutsideMulti

@@ -69,8 +69,8 @@ public final class CommandBuilder {
         return new CommandBuilder(CommandGroup.GENERIC, name, arity, since, summary);
     }
 
-    /// Starts the definition of a replacement for `other`, a command without keys. Copies its name, docs and ACL
-    /// categories, but not its flags.
+    /// Starts defining a command with the same name, docs and ACL categories as `other`. The flags are not copied.
+    /// `other` must not take keys.
     public static CommandBuilder like(CommandSpec other) {
         CommandDocs manual = other.docs();
         CommandBuilder same = define(other.group(), other.name(), other.arity(), manual.since(), manual.summary());
@@ -124,16 +124,17 @@ public final class CommandBuilder {
         return spec instanceof KeySpec.Range ? this : flags(CommandFlag.MOVABLEKEYS);
     }
 
-    /// Declares that key access depends on the request's options; the key spec gives the broadest access.
+    /// Declares that the request's options decide whether a key is read or written. For example, SET with GET also
+    /// reads its key. The key spec must list the broadest possible access.
     public CommandBuilder keyUseBy(Function<Request, KeyUse> options) {
         keyUseByOptions = options;
         return this;
     }
 
-    /// Declares which argument is the hash field or set member that this single-key command looks up, so that it
-    /// can be prefetched into the CPU cache for pipelined requests.
+    /// Declares which argument names a hash field or set member, such as the field of HGET. For pipelined requests,
+    /// the server prefetches that element into the CPU cache. The command must have exactly one key.
     ///
-    /// @param at its argument index; negative counts from the end
+    /// @param at the argument's index; negative counts from the end
     public CommandBuilder prefetchesElement(int at) {
         boolean hasOneKeyFirst =
                 keys.size() == 1 && keys.getFirst() instanceof KeySpec.Range key && key.first() == 1 && key.last() == 1;
@@ -155,14 +156,15 @@ public final class CommandBuilder {
         return this;
     }
 
-    /// Declares that the command's flags vary per request, according to the flags (such as `no-writes`) of the
-    /// script or function that it runs.
+    /// Declares that the command's flags depend on the script or function that it runs. For example, EVAL of a
+    /// `no-writes` script counts as read-only.
     public CommandBuilder declaredBy(Declaration itsDeclaration) {
         declaration = itsDeclaration;
         return this;
     }
 
-    /// Gives [CommandFlag#MAY_REPLICATE] to those requests of this command that satisfy `condition`.
+    /// Declares that this command is replicated only for some requests. A request that satisfies `condition` gets
+    /// the flag [CommandFlag#MAY_REPLICATE].
     public CommandBuilder replicatesWhen(BiPredicate<ServerContext, Request> condition) {
         replicates = condition;
         return this;
@@ -170,7 +172,9 @@ public final class CommandBuilder {
 
     // ------------------------------------------------------------------ documentation
 
-    /// @param itsSyntax in the notation described in `Argument`
+    /// Sets the argument syntax for COMMAND DOCS.
+    ///
+    /// @param itsSyntax for example `key [member...]`; the class `Argument` describes the notation
     public CommandBuilder arguments(String itsSyntax) {
         syntax = itsSyntax;
         return this;
@@ -231,8 +235,8 @@ public final class CommandBuilder {
     }
 
     private Command build(String fullName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
-        // A container command such as XINFO does not get its group's ACL category, because a rule for that category
-        // would then apply to all of its subcommands.
+        // A command that only holds subcommands gets no default ACL category. If XINFO were in `@stream`, for example,
+        // a rule for `@stream` would apply to every XINFO subcommand, whatever its own categories.
         Set<Category> usual = handler == null ? Set.of() : itsGroup.categories();
         CommandSpec spec = new CommandSpec(
                 fullName,

@@ -17,7 +17,7 @@ public final class CommandTable {
     private final Map<String, Command> renamed = new HashMap<>();
     private @Nullable Command[] slots = new @Nullable Command[256];
 
-    /// The current name of the command in each slot.
+    /// The name of the command in each hash table slot, after any `rename-command`.
     private byte[][] names = new byte[256][];
 
     /// Adds a command.
@@ -36,7 +36,8 @@ public final class CommandTable {
         return this;
     }
 
-    /// Applies `rename-command`. Afterwards the old name works only in the replication stream.
+    /// Applies `rename-command`. Clients can no longer use the old name, but commands replicated from the master
+    /// can.
     ///
     /// @param from the lower-case name of an existing command
     /// @param to an unused lower-case name; empty to hide the command from clients

@@ -11,7 +11,7 @@ public interface ConfigControl {
     /// @throws ErrorReply naming the first setting that cannot be applied
     void set(List<String> namesAndValues, boolean isLocal);
 
-    /// Applies the operator's runtime configuration, which may change settings that clients of a replica set cannot.
+    /// Applies settings sent by the operator. The operator may also change settings that clients may not CONFIG SET.
     void setFromProfile(List<String> namesAndValues);
 
     /// CONFIG REWRITE: writes the current settings to the configuration file that the node started with.

@@ -2,36 +2,37 @@ package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 
-/// Limits the heap that one command uses for collected elements and propagated commands. The heap is far smaller than
-/// the data set, and exhausting it kills the node. So a request for millions of elements is rejected, or does only part
-/// of its work if its reply can express that.
+/// Limits the Java heap that one command may use for its temporary results and for the commands that it replicates.
 ///
-/// Commands from the replication stream are not limited, because they have passed the master's check.
+/// The heap is far smaller than the data set, and running out of it kills the node. So a request for millions of
+/// elements is rejected, or returns a partial result if the command allows one.
+///
+/// Commands replicated from the master are not limited, because the master has already checked them.
 public final class HeapBudget {
-    /// The heap overhead on a replica for each command queued until EXEC, excluding its bytes.
+    /// The fixed heap overhead of one replicated command while a replica queues it between MULTI and EXEC.
     private static final int COMMAND_BYTES = 256;
 
-    /// The heap cost per propagated byte: a replica holds a transaction both as raw input and as parsed commands.
+    /// Each replicated byte counts twice, because a replica holds a transaction both as raw input and as parsed
+    /// commands.
     private static final int COPIES_OF_CHANGES = 2;
 
-    /// The heap cost per byte of a collected element. It is held in a list, twice in the reply buffer while that
-    /// grows, and possibly in a propagated command.
+    /// An element that a command returns can be on the heap four times: once in a temporary list, twice in the
+    /// reply buffer during a resize, and once in a command for replicas.
     private static final int COPIES_OF_ELEMENTS = 4;
 
-    /// The object and RESP framing overhead per element.
+    /// The fixed heap overhead of each element that a command returns: its Java object and its RESP framing.
     private static final int ELEMENT_BYTES = 128;
 
     private long leftBytes;
 
-    /// Creates the budget for one command: the available heap, minus what the command has already queued for
-    /// propagation to replicas.
+    /// Creates the heap budget for one command. Writes that the command has already queued for replicas are deducted.
     public HeapBudget(Invocation in) {
         leftBytes = in.client().isUpstream()
                 ? Long.MAX_VALUE
                 : in.node().heapBudgetBytes() - in.changes().heapBytes();
     }
 
-    /// Estimates the heap usage of `commands` propagated commands with a total size of `bytes`.
+    /// Estimates the heap needed to replicate a number of commands, given their total size in bytes.
     public static long ofChanges(long commands, long bytes) {
         return commands * COMMAND_BYTES + bytes * COPIES_OF_CHANGES;
     }
@@ -41,7 +42,7 @@ public final class HeapBudget {
                 + "once. Split it into smaller ones");
     }
 
-    /// The number of further commands of this size that can be propagated within the budget.
+    /// How many more commands of this size can be queued for replicas before the heap budget runs out.
     public long commandsOf(long bytes) {
         return Math.max(0, leftBytes) / ofChanges(1, bytes);
     }
@@ -75,7 +76,7 @@ public final class HeapBudget {
         leftBytes -= of(element);
     }
 
-    /// Refunds the budget for an element that is no longer held.
+    /// Gives an element's bytes back to the heap budget, after the command has dropped the element.
     public void refund(byte[] element) {
         leftBytes += of(element);
     }

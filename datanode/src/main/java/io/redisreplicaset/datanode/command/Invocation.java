@@ -51,7 +51,7 @@ public final class Invocation {
     private final Changes changes = new Changes();
     private final BitSet secrets = new BitSet();
 
-    /// @param timeLimit receives the steps that commands report to [#spend]
+    /// @param timeLimit aborts a command that runs too long. [#spend] calls it with the amount of work done
     public Invocation(
             ServerContext node,
             KeyLookup lookup,
@@ -91,7 +91,8 @@ public final class Invocation {
         }
     }
 
-    /// Drops the last request and its changes, which may be large, to free heap for the next large request.
+    /// Drops the references to the finished request and its replicated commands. They may be large, and the next
+    /// request may need the heap.
     public void releaseRequest() {
         request = NO_REQUEST;
         changes.begin();
@@ -105,12 +106,12 @@ public final class Invocation {
         return client;
     }
 
-    /// The command table of the port that the client connected to.
+    /// The commands available to this client. The data port and the Sentinel port each have their own.
     public CommandTable commands() {
         return node.commandsOf(client);
     }
 
-    /// The Pub/Sub channels of the port that the client connected to.
+    /// The Pub/Sub channels available to this client. The data port and the Sentinel port each have their own.
     public PubSub pubSub() {
         return node.pubSubOf(client);
     }
@@ -150,10 +151,10 @@ public final class Invocation {
         return nowNanos;
     }
 
-    /// Reports work in a loop that may take very long; one step is about one element lookup. Call it only while the
-    /// command has changed nothing.
+    /// Reports progress from a long loop, so that a command that runs too long can be aborted. One step is about
+    /// one element lookup. Call this only before the command changes any data.
     ///
-    /// @throws ErrorReply the command has reached the busy timeout of a replica set member
+    /// @throws ErrorReply if this node is in a replica set and the command has reached its time limit
     public void spend(long steps) {
         timeLimit.accept(this, steps);
     }
@@ -172,7 +173,7 @@ public final class Invocation {
         return isOfScripts;
     }
 
-    /// Marks this reusable context as running only commands that scripts call with `redis.call`.
+    /// Marks this instance as the one that runs the commands that scripts issue with `redis.call`.
     public void servesScripts() {
         isOfScripts = true;
     }
@@ -303,8 +304,9 @@ public String losslessText(int index) { requireText(index); return request.lossl
         return key == null ? null : compound(key, SetValue.class);
     }
 
-    /// The key's hash value; null if the key is null. Throws WRONGTYPE for other types. Expired fields are hidden,
-    /// except from commands in the replication stream.
+    /// Returns the key's hash, or null if the key is null. Throws WRONGTYPE for other types.
+    ///
+    /// Clients do not see expired fields. Commands replicated from the master still do.
     public @Nullable HashValue hash(@Nullable StoredKey key) {
         if (key == null) {
             return null;
@@ -333,7 +335,8 @@ public String losslessText(int index) { requireText(index); return request.lossl
         throw ErrorReply.wrongType();
     }
 
-    /// Sets a key to a collection that no key owns yet, and notifies its watchers.
+    /// Stores a new collection (such as a list or hash) under a key, and signals that the key was modified. The
+    /// collection must not belong to another key.
     ///
     /// @param expireAt the expiry time, [StoredKey#NO_EXPIRY] or [StoredKey#SAME_EXPIRY]
     public void put(int keyIndex, CollectionValue value, long expireAt) {
@@ -382,7 +385,8 @@ public String losslessText(int index) { requireText(index); return request.lossl
         values.set(keyIndex, value, offset, length, expireAt);
     }
 
-    /// Stores a floating-point result as a string, without integer encoding even if it has no fraction. Keeps the TTL.
+    /// Sets a key to the text of a floating-point result, and keeps its TTL. Even a whole number such as `3` is
+    /// stored as text, not with the `int` encoding.
     public void setText(int keyIndex, byte[] text) {
         values.setText(keyIndex, text);
     }
@@ -428,31 +432,34 @@ public String losslessText(int index) { requireText(index); return request.lossl
 
     // ------------------------------------------------------------------ blocking
 
-    /// Whether a blocking command should check this key: every key at first, only the changed key on a retry.
+    /// Whether a blocking command such as BLPOP should check this key for data. The first run checks every key.
+    /// After the client is woken, only the key that woke it is checked.
     public boolean shouldCheckKey(int keyIndex) {
         KeyBytes changedKey = client.changedKey();
         return changedKey == null || Arrays.equals(changedKey.bytes(), request.bytes(keyIndex));
     }
 
-    /// Whether this is a retry of a blocked command. A retry ignores keys of the wrong type.
+    /// Whether this command was blocked and is now running again because a key changed. In that case it ignores
+    /// keys of the wrong type instead of failing.
     public boolean hasWaited() {
         return client.retried() != null;
     }
 
-    /// Blocks the client until one of these keys changes, then retries the request. If blocking is not allowed, replies
-    /// with null immediately.
+    /// Blocks the client until one of these keys changes, then retries the request. Where blocking is not allowed,
+    /// as in MULTI, it replies with null at once.
     ///
     /// @param timeoutNanos 0 for no timeout
-    /// @param answersArray whether the immediate reply is a null array, not a null string; a timeout always gives a
-    ///     null array
+    /// @param answersArray true if that immediate reply is a null array, false if it is a null string. A timeout
+    ///     always replies with a null array
     public void waitForKeys(int firstKey, int lastKey, long timeoutNanos, boolean answersArray) {
         waitForKeys(request, firstKey, lastKey, timeoutNanos, answersArray, false);
     }
 
-    /// Blocks the client on keys, for a request whose arguments would mean something else on a retry (XREAD's `$`).
+    /// Blocks the client until one of the keys changes, then runs a modified request. XREAD needs this, because its
+    /// `$` must be replaced by the stream's last ID at the time of blocking.
     ///
-    /// @param again the request to retry, with those arguments resolved and the same keys
-    /// @param needsKeys whether to also retry when one of the keys is deleted
+    /// @param again the modified request, which must have the same keys
+    /// @param needsKeys whether deleting one of the keys also wakes the client
     public void waitForKeys(
             Request again, int firstKey, int lastKey, long timeoutNanos, boolean answersArray, boolean needsKeys) {
         BlockingArguments.forKeys(this, again, firstKey, lastKey, timeoutNanos, answersArray, needsKeys);
@@ -506,8 +513,9 @@ public String losslessText(int index) { requireText(index); return request.lossl
         changes.propagateInstead(new Rewrite(arguments));
     }
 
-    /// Propagates a replacement command like [#propagateInstead]. It consists of `before`, the request's argument
-    /// at `valueIndex`, and `after`. A large off-heap argument is not copied.
+    /// Like [#propagateInstead], but reuses one argument of the request, so that a large off-heap value is not
+    /// copied. Replicas receive the arguments in `before`, then the request's argument at `valueIndex`, then those
+    /// in `after`.
     public void propagateAround(byte[][] before, int valueIndex, byte[]... after) {
         changes.propagateInstead(new Rewrite(before, request, valueIndex, after));
     }
@@ -517,7 +525,8 @@ public String losslessText(int index) { requireText(index); return request.lossl
         changes.forcePropagation();
     }
 
-    /// Prevents verbatim propagation, for a request that would have a different effect on a replica.
+    /// Keeps the original request from being sent to replicas and the AOF. Use this if replaying the request would
+    /// give a different result.
     public void propagateNoRequest() {
         changes.suppressRequest();
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records latency spikes of at least `latency-monitor-threshold`, by event name. Main thread only.
 public final class LatencyMonitor {
-    /// The event name for active expiry. All event names match Redis's, because monitoring tools depend on them.
+    /// The LATENCY event name for active expiry. It is the same as in Redis, because monitoring tools depend on it.
     public static final String EXPIRY = "expire-cycle";
 
     public static final String EVICTION = "eviction-cycle";
@@ -54,7 +54,7 @@ public final class LatencyMonitor {
             return spikes.getLast();
         }
 
-        /// The all-time maximum, including spikes that have been dropped.
+        /// The highest latency ever recorded for this event, even if that spike is no longer in the history.
         public long highestMillis() {
             return highestMillis;
         }

@@ -3,12 +3,13 @@ package io.redisreplicaset.datanode.command;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import java.util.Optional;
 
-/// The REPLICASET command: this data node's membership in a replica set.
+/// Handles the internal REPLICASET command, which manages this data node's role in its replica set.
 public interface MembershipControl {
-    /// Whether the node was started as a member of a set.
+    /// Whether this node was started as part of a replica set, rather than as a standalone server.
     boolean isMember();
 
-    /// The password for authenticating as a [InternalUser]; empty if internal logins are disabled.
+    /// The password with which the operator, other data nodes and backup jobs log in (see [InternalUser]); empty if
+    /// these logins are disabled.
     Optional<InternalPassword> password();
 
     /// Runs a REPLICASET subcommand and writes its reply.

@@ -8,15 +8,15 @@ public interface ReplicationControl {
     /// Whether this node replicates from another node, or is configured to.
     boolean isReplica();
 
-    /// Whether this node produces the replication stream itself, as a master does. Only then does it expire keys.
+    /// Whether this node generates its own replication stream, as a master does. Only such a node deletes expired keys.
     boolean producesStream();
 
     /// Records a keepalive (an empty line) from a replica.
     void recordKeepalive(Client replica);
 
-    /// REPLICAOF host port: starts replicating from that node.
+    /// REPLICAOF host port: starts replicating from the given server.
     ///
-    /// @return whether it was already this node's upstream
+    /// @return true if this node was already a replica of that server
     boolean follow(String host, int port);
 
     /// Becomes a master: REPLICAOF NO ONE.
@@ -40,13 +40,13 @@ public interface ReplicationControl {
     /// The number of replicas that have acknowledged the replication stream up to `offset`.
     int replicasAt(long offset);
 
-    /// Replicas whose append-only file is fsynced up to `offset`.
+    /// The number of replicas that have fsynced their AOF up to this replication offset.
     int replicasSyncedTo(long offset);
 
     /// Asks all replicas to ack soon.
     void requestAcks();
 
-    /// Sends a command to the replicas alone, as DEBUG REPLICATE does.
+    /// DEBUG REPLICATE: sends a command to the replicas without running it on this node.
     void replicate(byte[]... arguments);
 
     /// Takes a new replication id, so that no replica can resume: DEBUG CHANGE-REPL-ID.

@@ -19,8 +19,8 @@ public final class Rewrite {
         this.value = null;
     }
 
-    /// Builds a command from `before`, the request's argument at `valueIndex`, and `after`. If that argument is
-    /// off-heap it is referenced, not copied.
+    /// Builds a command for replicas that reuses one argument of the request, so that a large off-heap value is not
+    /// copied. The command is `before`, then the request's argument at `valueIndex`, then `after`.
     Rewrite(byte[][] before, Request request, int valueIndex, byte[][] after) {
         this.valueAt = before.length;
         this.value = request.offHeap(valueIndex);

@@ -32,11 +32,11 @@ public interface ScriptControl {
     @Nullable
     Running running();
 
-    /// Whether a script has run long enough that other clients get replies meanwhile, mostly -BUSY.
+    /// Whether a script has been running for so long that most commands from other clients get a -BUSY error.
     boolean isBusy();
 
-    /// Whether a long-running script has already written data. Its writes are not in the replication stream yet, so
-    /// the node's replication position must not change until the script ends.
+    /// Whether a long-running script has already written data. Those writes enter the replication stream only when
+    /// the script ends. Until then, nothing else may change this node's replication position.
     boolean isBusyChanging();
 
     /// The -BUSY error for commands that are not allowed while a script runs.
@@ -47,13 +47,14 @@ public interface ScriptControl {
     /// @throws ErrorReply if nothing killable of that kind is running
     void kill(boolean isFunction);
 
-    /// Aborts the running script as SIGTERM does, then shuts down cleanly. After a clean shutdown, a replica set
-    /// member can prove that it still has every write that it acknowledged.
+    /// Aborts the running script and shuts down cleanly, as on SIGTERM. A clean shutdown lets a replica set member
+    /// prove after its restart that it has lost no acknowledged write.
     ///
-    /// @return false, with no effect, for a script from the replication stream, which cannot be aborted
+    /// @return false if the script was replicated from the master. Such a script cannot be aborted, so nothing
+    ///     happens
     boolean abortThenShutDown();
 
-    /// SHUTDOWN NOSAVE: aborts the script. If it has already written, exits at once so that no partial changes are
-    /// seen.
+    /// Aborts the running script for SHUTDOWN NOSAVE. If the script has already written data, the process exits at
+    /// once, so that no client sees its partial changes.
     void endForShutdown();
 }

@@ -12,7 +12,7 @@ import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 
-/// The server state and services available to commands. Implemented by the engine; main thread only.
+/// Gives commands access to the server's state and services. Use it only on the main thread.
 public interface ServerContext {
     Keyspace keyspace();
 
@@ -22,10 +22,10 @@ public interface ServerContext {
 
     PubSub pubSub();
 
-    /// The command table of the port that the client connected to.
+    /// The commands available to this client. The data port and the Sentinel port each have their own.
     CommandTable commandsOf(Client client);
 
-    /// The Pub/Sub channels of the port that the client connected to.
+    /// The Pub/Sub channels available to this client. The data port and the Sentinel port each have their own.
     PubSub pubSubOf(Client client);
 
     WatchTable watches();
@@ -66,7 +66,7 @@ public interface ServerContext {
 
     NodeControl control();
 
-    /// The heap bytes still available to the current request; see [HeapBudget].
+    /// How many more bytes of Java heap the current request may use; see [HeapBudget].
     long heapBudgetBytes();
 
     /// The allocator of off-heap buffers for large replies. They count towards the node's memory budget.

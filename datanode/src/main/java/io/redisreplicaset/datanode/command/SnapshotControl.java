@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.command;
 
 /// The interface through which commands control RDB saves.
 public interface SnapshotControl {
-    /// Writes the snapshot file before it returns: SAVE.
+    /// SAVE: writes the RDB file, and blocks until it is done.
     ///
-    /// @throws ErrorReply it could not be written, or another save is running
+    /// @throws ErrorReply if the file could not be written, or another save is running
     void saveNow();
 
     /// BGSAVE: starts a background save.
@@ -15,11 +15,11 @@ public interface SnapshotControl {
     /// @throws ErrorReply if a save is already running
     String saveInBackground(boolean schedule, boolean isInTransaction);
 
-    /// Called after FLUSHALL, which makes a save in progress obsolete.
+    /// Called after FLUSHALL. Any RDB save in progress is now obsolete, because it contains the deleted keys.
     void allRemoved();
 
-    /// If the request that has just run contained a FLUSHALL, blocks until the snapshot that follows it is on disk or
-    /// has failed. To be called before the request's reply is sent.
+    /// Waits until the RDB save triggered by FLUSHALL has finished or failed. Returns at once if the last request
+    /// ran no FLUSHALL. Call this before sending the request's reply.
     void awaitFlushSave();
 
     /// Called before a full sync replaces the data set. Cancels a running save, which would keep the old data in

@@ -49,7 +49,7 @@ public record BytesOrPercent(long bytes, int percent) {
                     return percent;
                 }
             } catch (NumberFormatException notInteger) {
-                // Not an integer: the code below throws the same error as for a negative percentage.
+                // The percentage is not an integer. The error is thrown below.
             }
             throw invalidValue();
         }

@@ -76,7 +76,7 @@ public final class ConfigRewriter {
         return result;
     }
 
-    /// Whether to write the directive to the file. Only `replicaof` on a master is omitted.
+    /// Whether CONFIG REWRITE writes this directive. It is false only for `replicaof` when this node is a master.
     private static boolean shouldWrite(Settings settings, Directive<?> directive) {
         return !directive.equals(Directives.REPLICA_OF)
                 || !settings.get(Directives.REPLICA_OF).isNone();

@@ -42,8 +42,8 @@ public final class ConfigText {
             return isUser() || isOfSentinel() || (directive != null && directive.isSecret());
         }
 
-        /// The line's location and text, for error messages. Command-line arguments are quoted, as they may contain
-        /// spaces.
+        /// Describes this config line for an error message: where it came from, and its text. Values from the
+        /// command line are shown in quotes, because they may contain spaces.
         public String location() {
             String what = number > 0
                     ? String.join(" ", words)
@@ -93,7 +93,7 @@ public final class ConfigText {
         return settings;
     }
 
-    /// The setting on one line; empty for a blank line, a comment, and one with a quote that is not closed.
+    /// Parses one line of a config file. Returns empty if the line is blank, is a comment, or has an unclosed quote.
     public static Optional<Line> setting(String text) {
         try {
             return parse("file", List.of(text)).stream().findFirst();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <T> the type of its value
 public final class Directive<T> {
-    /// When and how a value may be given.
+    /// Whether a directive can be changed with CONFIG SET, or only at startup.
     public enum Change {
         /// Settable at startup and by `CONFIG SET`.
         LIVE,
@@ -76,8 +76,8 @@ public final class Directive<T> {
         return isSecret;
     }
 
-    /// False if the directive is accepted, and returned by `CONFIG GET`, only so that a `redis.conf` written for Redis
-    /// loads. The server warns if it has a non-default value.
+    /// Whether the directive does anything. Some are accepted only so that a `redis.conf` written for Redis loads.
+    /// `CONFIG GET` still returns those, and the server warns if one has a non-default value.
     public boolean hasEffect() {
         return hasEffect;
     }

@@ -22,7 +22,7 @@ public final class Directives {
     public static final Directive<List<String>> BIND =
             add("bind", null, new ValueType.Words(), List.of("*", "-::*"), Change.LIVE);
     public static final Directive<Long> PORT = integer("port", 6379, 0, 65535, Change.LIVE);
-    /// The local address for connections to the upstream; empty lets the OS choose.
+    /// The local IP address from which a replica connects to the server that it replicates; empty lets the OS choose.
     public static final Directive<String> BIND_SOURCE_ADDRESS = text("bind-source-addr", "", Change.LIVE);
     public static final Directive<Long> TCP_BACKLOG = integer("tcp-backlog", 511, 0, INT_MAX, Change.START);
     public static final Directive<String> UNIX_SOCKET = text("unixsocket", "", Change.START);
@@ -41,7 +41,7 @@ public final class Directives {
     public static final Directive<String> TRANSPORT =
             choice("transport", "auto", Change.START, "auto", "epoll", "io_uring", "nio");
 
-    // General
+    // General server settings
     public static final Directive<Boolean> DAEMONIZE = yesNo("daemonize", false, Change.START);
     public static final Directive<String> SUPERVISED =
             choice("supervised", "no", Change.START, "no", "auto", "systemd");
@@ -80,7 +80,7 @@ public final class Directives {
     public static final Directive<Long> LOADING_EVENTS_INTERVAL_BYTES =
             memory("loading-process-events-interval-bytes", 2 * MB, KB, INT_MAX, Change.LIVE);
 
-    // The append-only file
+    // Append-only file (AOF) settings
     public static final Directive<Boolean> APPEND_ONLY = yesNo("appendonly", false, Change.LIVE);
     public static final Directive<String> APPEND_FILENAME =
             add("appendfilename", null, new ValueType.FileName(), "appendonly.aof", Change.START);
@@ -100,7 +100,7 @@ public final class Directives {
             yesNo("aof-rewrite-incremental-fsync", true, Change.LIVE);
     public static final Directive<Boolean> AOF_KEEPS_REPLACED = yesNo("aof-disable-auto-gc", false, Change.LIVE);
 
-    // Replication
+    // Replication settings
     public static final Directive<UpstreamAddress> REPLICA_OF =
             add("replicaof", "slaveof", new UpstreamAddress.Type(), UpstreamAddress.NONE, Change.START);
     public static final Directive<String> MASTER_USER =
@@ -152,7 +152,7 @@ public final class Directives {
             choice("propagation-error-behavior", "ignore", Change.LIVE, "ignore", "panic", "panic-on-replicas");
     public static final Directive<Boolean> RDB_DELETE_SYNC_FILES = yesNo("rdb-del-sync-files", false, Change.LIVE);
 
-    // Security
+    // Authentication and access control settings
     public static final Directive<String> REQUIRE_PASS = secret("requirepass", null);
     /// The path of the ACL file; empty if users are defined in the config file.
     public static final Directive<String> ACL_FILE = text("aclfile", "", Change.START);
@@ -169,7 +169,8 @@ public final class Directives {
     public static final Directive<Long> TLS_PORT = integer("tls-port", 0, 0, 65535, Change.LIVE);
     public static final Directive<Boolean> TLS_REPLICATION = yesNo("tls-replication", false, Change.LIVE);
 
-    /// Cluster mode is unsupported, but as in Redis this directive also enables TLS for MIGRATE.
+    /// Enables TLS for MIGRATE connections, as in Redis. It has no other effect, because this server has no cluster
+    /// mode.
     public static final Directive<Boolean> TLS_CLUSTER = yesNo("tls-cluster", false, Change.LIVE);
 
     public static final Directive<String> TLS_AUTH_CLIENTS =
@@ -198,7 +199,7 @@ public final class Directives {
             .filter(directive -> directive.name().startsWith("tls-") && !directive.equals(TLS_PORT))
             .toList();
 
-    // Memory
+    // Memory limit and eviction settings
     /// The memory limit in bytes. Unlike in Redis, 0 derives a limit from the memory available to the process.
     public static final Directive<Long> MAX_MEMORY = memory("maxmemory", 0, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<BytesOrPercent> MAX_MEMORY_CLIENTS =
@@ -221,12 +222,13 @@ public final class Directives {
     public static final Directive<Long> LFU_LOG_FACTOR = integer("lfu-log-factor", 10, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> LFU_DECAY_MINUTES = integer("lfu-decay-time", 1, 0, INT_MAX, Change.LIVE);
 
-    // Lazy free: these only select UNLINK or DEL for propagation. Large values are always freed incrementally.
+    // Each `lazyfree-*` setting below only decides whether a deletion is replicated as UNLINK or as DEL. This server
+    // frees large values incrementally either way.
     public static final Directive<Boolean> LAZY_EXPIRE = yesNo("lazyfree-lazy-expire", false, Change.LIVE);
     public static final Directive<Boolean> LAZY_EVICTION = yesNo("lazyfree-lazy-eviction", false, Change.LIVE);
     public static final Directive<Boolean> LAZY_USER_DELETE = yesNo("lazyfree-lazy-user-del", false, Change.LIVE);
 
-    // Size limits of the compact encodings (listpack, intset, stream node)
+    // The settings below limit the size of the compact encodings: listpacks, intsets and stream nodes.
     public static final Directive<Long> HASH_MAX_LISTPACK_ENTRIES = listpackLimit("hash", "entries", 512);
     public static final Directive<Long> HASH_MAX_LISTPACK_VALUE = listpackLimit("hash", "value", 64);
     public static final Directive<Long> ZSET_MAX_LISTPACK_ENTRIES = listpackLimit("zset", "entries", 128);
@@ -280,24 +282,27 @@ public final class Directives {
     public static final Directive<Long> TRACKED_KEYS =
             integer("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE, Change.LIVE);
 
-    /// Scales the time budget of the active expire cycle.
+    /// A higher value lets the server spend more time deleting expired keys in the background.
     public static final Directive<Long> EXPIRY_EFFORT = integer("active-expire-effort", 1, 1, 10, Change.LIVE);
 
-    /// Shut down gracefully when standard input closes, so that the node does not outlive its supervisor.
+    /// Whether to shut down gracefully when standard input closes. This makes the server exit with the process that
+    /// started it.
     public static final Directive<Boolean> EXIT_WHEN_STDIN_CLOSES =
             yesNo("exit-when-stdin-closes", false, Change.START);
 
-    // Replica set membership, and the admin port for probes
+    // The settings below configure this node's membership in a replica set, and its admin port for health probes.
     public static final Directive<String> REPLICASET_ID = text("replicaset-id", "", Change.START);
     public static final Directive<String> REPLICASET_NAME = text("replicaset-name", "", Change.START);
-    /// The password is read from a file, so that it never appears in `CONFIG GET`, `ps` or a config file.
+    /// The file that holds the replica set's internal password. Using a file keeps the password out of `CONFIG
+    /// GET`, `ps` and the config file.
     public static final Directive<String> REPLICASET_PASSWORD_FILE = text("replicaset-password-file", "", Change.START);
 
-    /// The file with the replica set's runtime configuration ([Profile]); empty for none.
+    /// The file with the settings, ACL users and passwords that the operator provides ([Profile]); empty if there
+    /// is none.
     public static final Directive<String> REPLICASET_PROFILE_FILE = text("replicaset-profile-file", "", Change.START);
 
-    /// The file in which the node saves the last runtime configuration that the operator sent it, because
-    /// Kubernetes updates the mounted file only after a delay; empty for none.
+    /// The file in which this node saves the latest configuration that the operator sent it; empty to save none.
+    /// The copy is needed because Kubernetes updates the mounted configuration file only after a delay.
     public static final Directive<String> REPLICASET_PROFILE_COPY = text("replicaset-profile-copy", "", Change.START);
 
     public static final Directive<String> REPLICASET_DURABILITY =
@@ -312,16 +317,19 @@ public final class Directives {
             integer("replicaset-busy-timeout", 30_000, 50, 3_600_000, Change.START);
     public static final Directive<Long> REPLICASET_QUORUM_MILLIS =
             integer("replicaset-quorum-timeout", 5000, 50, 600_000, Change.LIVE);
-    /// The port on which every data node connects clients to the current master, by proxy if needed; 0 disables it.
+    /// A port that always leads to the current master; 0 disables it. Every data node listens on it, and replicas
+    /// forward its traffic to the master.
     public static final Directive<Long> REPLICASET_MASTER_PORT =
             integer("replicaset-master-port", 0, 0, 65535, Change.START);
-    /// Whether client connections that this node proxies to the master stay open indefinitely, with no age limit.
+    /// Whether a client connection that this node forwards to the master may stay open indefinitely. If not, it has
+    /// a maximum age.
     public static final Directive<Boolean> REPLICASET_PROXY_PERSISTENT =
             yesNo("replicaset-proxy-persistent", false, Change.LIVE);
     /// The port for master discovery by Sentinel clients; 0 disables it.
     public static final Directive<Long> REPLICASET_SENTINEL_PORT =
             integer("replicaset-sentinel-port", 0, 0, 65535, Change.START);
-    /// Whether Sentinel replies announce `replicaset-master-port`, whose connections survive a switchover.
+    /// Whether Sentinel clients are told to connect to `replicaset-master-port`. Connections to that port stay open
+    /// during a planned change of master.
     public static final Directive<Boolean> REPLICASET_SENTINEL_ANNOUNCE_MASTER_PORT =
             yesNo("replicaset-sentinel-announce-master-port", false, Change.LIVE);
     /// Whether the replica set's data nodes accept, use or require TLS; see [ReplicaSetTlsMode].
@@ -336,7 +344,8 @@ public final class Directives {
         OtherVersionDirectives.ALL.forEach(Directives::register);
     }
 
-    /// Test and debugging directives, which CONFIG GET returns only by exact name.
+    /// Directives for tests and debugging. A pattern such as `CONFIG GET *` omits them, so they must be requested
+    /// by name.
     private static final Set<String> HIDDEN = Set.of(
             "key-load-delay",
             "loading-process-events-interval-bytes",
@@ -412,7 +421,7 @@ public final class Directives {
         return register(new Directive<>(name, alias, new ValueType.Binary(), "", Change.LIVE, true, true));
     }
 
-    /// Registers `<type>-max-listpack-<suffix>` with its legacy ziplist alias.
+    /// Registers a directive such as `hash-max-listpack-entries`, along with its old name, `hash-max-ziplist-entries`.
     private static Directive<Long> listpackLimit(String type, String suffix, long value) {
         return add(
                 type + "-max-listpack-" + suffix,

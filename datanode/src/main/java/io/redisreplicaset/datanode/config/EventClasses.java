@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.config;
 
 import java.util.List;
 
-/// Parses the flags of `notify-keyspace-events` into display order, without duplicates.
+/// Parses the letters of `notify-keyspace-events`. It removes duplicates and sorts the letters as CONFIG GET shows
+/// them.
 ///
 /// @see <a href="https://redis.io/docs/latest/develop/use/keyspace-notifications/">Keyspace notifications</a>
 record EventClasses() implements ValueType<String> {

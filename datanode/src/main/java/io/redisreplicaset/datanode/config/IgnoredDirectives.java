@@ -50,8 +50,8 @@ final class IgnoredDirectives {
         integer("socket-mark-id", 0, 0, 0);
     }
 
-    /// Directives for features that are always on, such as incremental rehashing, defragmentation and lazy free.
-    /// Setting them logs no warning.
+    /// Registers the directives for features that this server always has on, such as incremental rehashing,
+    /// defragmentation and lazy free. Their values are ignored without a warning.
     private void alwaysOnFeatures() {
         alwaysOn("activerehashing", null, true);
         alwaysOn("activedefrag", null, false);
@@ -60,7 +60,7 @@ final class IgnoredDirectives {
         alwaysOn("lazyfree-lazy-server-del", null, false);
         alwaysOn("lazyfree-lazy-user-flush", null, false);
         alwaysOn("replica-lazy-flush", "slave-lazy-flush", false);
-        // RESTORE payloads and RDB files are always fully validated.
+        // `sanitize-dump-payload` is ignored, because RESTORE payloads and RDB files are always fully validated.
         ValueType<String> checks = new ValueType.Choice(List.of("no", "yes", "clients"));
         all.add(new Directive<>("sanitize-dump-payload", null, checks, "no", Directive.Change.LIVE, false, true));
     }

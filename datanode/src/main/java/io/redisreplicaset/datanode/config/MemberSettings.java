@@ -13,18 +13,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Restricts `CONFIG SET` by clients on a replica set member. Such a change affects only one node, is not tried on a
-/// replica first, and bypasses the operator. So it must not make nodes diverge, stop replication or a failover, or
-/// weaken TLS or authentication. The command line and the operator's runtime configuration ([Profile]) are exempt.
+/// Restricts what clients may change with `CONFIG SET` on a node in a replica set.
+///
+/// A client's change affects only one node and bypasses the operator, which would try it on a replica first. So a
+/// change is rejected if it could make the nodes' data differ, stop replication or failover, or weaken TLS or
+/// authentication. Settings from the command line and from the operator ([Profile]) are not restricted.
 ///
 /// `docs/member-commands.md` lists the rule for every directive, and tests check it against this class.
 public final class MemberSettings {
     private static final String USE_SPEC_CONFIG = "Set it in spec.config";
 
-    /// Maps each directive that clients may not change to the advice in its error message.
+    /// The directives that clients may not change. Each maps to a hint for the error message, such as "Use spec.tls".
     private static final Map<Directive<?>, String> REFUSED = new HashMap<>();
 
-    /// Test directives that can slow snapshots without limit, like the DEBUG subcommands that inject faults.
+    /// Test settings that can make RDB saves and loads arbitrarily slow. Like DEBUG, they inject faults, so clients
+    /// may change them only if `enable-debug-command` is on.
     private static final List<Directive<?>> FOR_TESTS = List.of(
             Directives.KEY_LOAD_DELAY_MICROS,
             Directives.RDB_KEY_SAVE_DELAY_MICROS,
@@ -60,7 +63,7 @@ public final class MemberSettings {
                 Directives.SHUTDOWN_ON_SIGINT);
     }
 
-    /// The settings from the command line and the operator, without any changes that clients made with CONFIG SET.
+    /// The settings as given by the command line and the operator. A client's CONFIG SET does not change this copy.
     private final Settings configured;
 
     public MemberSettings(Settings atStart) {
@@ -73,7 +76,7 @@ public final class MemberSettings {
         }
     }
 
-    /// Records a setting applied by the operator. It becomes the baseline against which CONFIG SET is checked.
+    /// Records a value set by the operator. The limits on clients' CONFIG SET are relative to these values.
     public void configure(Settings.Change change) {
         configured.apply(change);
     }
@@ -83,10 +86,11 @@ public final class MemberSettings {
         return configured.getLong(MAX_MEMORY);
     }
 
-    /// Checks a client's change. The configured value is always accepted.
+    /// Checks whether a client's CONFIG SET is safe in a replica set. Restoring the value from the operator or the
+    /// command line is always allowed.
     ///
-    /// @param defaultMaxBytes what `maxmemory 0` stands for
-    /// @throws ConfigException the change is not safe; the message says what to do instead
+    /// @param defaultMaxBytes the memory limit that applies when `maxmemory` is 0
+    /// @throws ConfigException if the change is not safe; the message says what to do instead
     public void check(Settings.Change change, long defaultMaxBytes) throws ConfigException {
         Directive<?> directive = change.directive();
         Settings wanted = configured.copy();
@@ -102,7 +106,8 @@ public final class MemberSettings {
         checkBounds(directive, wanted, defaultMaxBytes);
     }
 
-    /// @throws ConfigException no client may change the directive; the message says what to do instead
+    /// @throws ConfigException if clients may never change this directive in a replica set. The message suggests an
+    ///     alternative
     public void requireChangeable(Directive<?> directive) throws ConfigException {
         String instead = REFUSED.get(directive);
         if (instead != null) {

@@ -30,7 +30,7 @@ public record OomScores(int master, int replica, int saving) {
                     return score;
                 }
             } catch (NumberFormatException notInteger) {
-                // Not an integer: the code below throws the same error as for an out-of-range score.
+                // The score is not an integer. The error is thrown below.
             }
             throw new ConfigException(
                     "Invalid oom-score-adj-values, elements must be between -" + MAX + " and " + MAX + ".");

@@ -14,7 +14,8 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
     /// @param softBytes the output size that the client may exceed for at most `softSeconds`; 0 for no limit
     public record Limit(long hardBytes, long softBytes, long softSeconds) {}
 
-    /// Parses groups of four arguments. An omitted client class keeps its default.
+    /// Parses one or more groups of `<class> <hard> <soft> <soft seconds>`. A client class that is not listed gets
+    /// its default limits.
     record Type() implements ValueType<OutputLimits> {
         @Override
         public OutputLimits parse(List<String> words) throws ConfigException {
@@ -46,7 +47,7 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
                     return new Limit(ValueType.bytes(words.get(0)), ValueType.bytes(words.get(1)), seconds);
                 }
             } catch (NumberFormatException | ConfigException notInteger) {
-                // Not a number: the code below throws the same error as for negative seconds.
+                // One of the limits is not a valid number. The error is thrown below.
             }
             throw new ConfigException("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
         }
@@ -56,7 +57,8 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
         }
     }
 
-    /// Returns a copy with the limit of one client class replaced, since `CONFIG SET` may name only some classes.
+    /// Returns a copy with a new limit for one client class (`normal`, `replica` or `pubsub`). The others are kept,
+    /// because `CONFIG SET` need not list every class.
     OutputLimits with(String className, Limit limit) throws ConfigException {
         return switch (Ascii.lowerCase(className)) {
             case "normal" -> new OutputLimits(limit, replica, pubsub);

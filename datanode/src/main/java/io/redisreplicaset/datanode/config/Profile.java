@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The runtime configuration ("profile") that the coordinator sends to running data nodes: settings, ACL users and
-/// passwords. The format is in `docs/node-protocol.md`.
+/// The settings, ACL users and passwords that the operator (or `rrs local`) sends to running data nodes. The format is
+/// in `docs/node-protocol.md`.
 ///
-/// @param serial increases with each new profile
+/// @param serial a version number, which increases with each change
 /// @param users the ACL rules of each user, including passwords
-/// @param setPasswords the replica set's internal passwords. The node authenticates with the first; an empty list keeps
-///     the current password
+/// @param setPasswords the passwords for internal logins within the replica set. This node logs in with the first one.
+///     If the list is empty, the node keeps its current password
 public record Profile(
         long serial, Map<Directive<?>, String> config, Map<String, List<String>> users, List<String> setPasswords) {
     public static final Profile NONE = new Profile(0, Map.of(), Map.of(), List.of());
@@ -41,10 +41,10 @@ public record Profile(
                     case "user" -> rulesOf(users, words[1]).addAll(List.of(words[2].split(" ", -1)));
                     case "password" -> rulesOf(users, words[1]).add("#" + words[2].split(" ", 2)[0]);
                     case "set-password" -> setPasswords.add(decoded(words[1]));
-                    default -> {} // ignore coordinator metadata and lines from newer releases
+                    default -> {} // skip lines that only the operator uses, and line types from newer releases
                 }
             } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-                // Report only the first word: the rest may contain a password.
+                // Quote only the line's first word in the error, because the rest may contain a password.
                 throw new ConfigException("a line '" + words[0] + "' of the profile is malformed");
             }
         }
@@ -76,16 +76,18 @@ public record Profile(
         return directive;
     }
 
-    /// Returns a copy of `base`, overridden by the settings in this runtime configuration from the operator.
+    /// Returns a copy of `base` with the operator's settings applied on top.
     ///
-    /// @param base the node's settings before any runtime configuration is applied
+    /// @param base the node's own settings, without any from the operator
     public Settings over(Settings base) throws ConfigException {
         Settings settings = base.copy();
         putInto(settings);
         return settings;
     }
 
-    /// @throws ConfigException a value is invalid; the message names its directive
+    /// Applies the operator's settings to `settings`.
+    ///
+    /// @throws ConfigException if a value is invalid; the message names the directive
     public void putInto(Settings settings) throws ConfigException {
         for (Map.Entry<Directive<?>, String> each : config.entrySet()) {
             try {

@@ -3,10 +3,11 @@ package io.redisreplicaset.datanode.config;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The `replicaset-tls` mode. Adjacent modes are compatible, so a replica set moves one step per rolling update.
+/// The values of `replicaset-tls`. Nodes in neighbouring modes can connect to each other. A replica set therefore turns
+/// TLS on or off in steps, moving one row per rolling update.
 ///
 /// ```
-///             accepts plain  accepts TLS  outgoing links
+///             accepts plain  accepts TLS  connects to other nodes with
 ///   NO              yes          no          plain
 ///   ALLOWED         yes          yes         plain
 ///   PREFERRED       yes          yes         TLS
@@ -18,12 +19,12 @@ public enum ReplicaSetTlsMode {
     PREFERRED,
     REQUIRED;
 
-    /// The error code for connections that the TLS mode rejects.
+    /// The error code sent to a client that connects without the required TLS or client certificate.
     public static final String REFUSED = "NOTLS";
 
     public static final String PLAIN_REFUSAL = REFUSED + " This node takes connections with TLS only";
 
-    /// The transport security of a client's connection to the data node that accepted it.
+    /// How a client connected to a data node: in plaintext, with TLS, or with TLS and a client certificate.
     public enum ClientSecurity {
         PLAIN,
         /// TLS without a client certificate.
@@ -35,7 +36,8 @@ public enum ReplicaSetTlsMode {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /// Parses the name. An unknown name from a newer release counts as `PLAIN`.
+        /// Parses `plain`, `tls` or `certified`. Any other word, which a newer release might send, is treated
+        /// as `PLAIN`.
         public static ClientSecurity of(String word) {
             for (ClientSecurity each : values()) {
                 if (each.word().equalsIgnoreCase(word)) {
@@ -54,8 +56,9 @@ public enum ReplicaSetTlsMode {
         return this == PREFERRED || this == REQUIRED;
     }
 
-    /// Applies this node's TLS requirements to a client that another data node proxies to it. Returns an error if
-    /// the client would have been rejected on a direct connection; otherwise empty.
+    /// Checks this node's TLS requirements for a client whose requests another data node forwards here. `client`
+    /// says how it connected to that node. Returns an error if this node would reject such a connection, and
+    /// otherwise empty.
     public static Optional<String> refusal(Settings settings, ClientSecurity client) {
         return switch (client) {
             case PLAIN -> of(settings) == REQUIRED ? Optional.of(PLAIN_REFUSAL) : Optional.empty();

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The current configuration values. Main thread only.
 public final class Settings {
-    /// Indexed by [Directive#number]; null means the default. An array, because every command reads several settings.
+    /// Each setting's value, indexed by [Directive#number]; null means the default. It is an array for speed,
+    /// because every command reads several settings.
     private @Nullable Object[] values = new Object[0];
 
     /// A validated setting, which can be applied without failing.
@@ -61,14 +62,14 @@ public final class Settings {
         return get(directive);
     }
 
-    /// The port that replicas and Sentinels should connect to: `tls-port` if it is set and `tls-replication` is on,
-    /// otherwise `port`.
+    /// The port that replicas and Sentinels should connect to. Normally this is `port`. With `tls-replication` on,
+    /// it is `tls-port` if one is set.
     public int portForPeers() {
         long tlsPort = getLong(Directives.TLS_PORT);
         return (int) (isOn(Directives.TLS_REPLICATION) && tlsPort != 0 ? tlsPort : getLong(Directives.PORT));
     }
 
-    /// The port that the node reports as its own: the plaintext port if enabled, otherwise the TLS port.
+    /// The port number that this node reports for itself: `port`, or `tls-port` if `port` is 0.
     public long reportedPort() {
         return getLong(Directives.PORT) != 0 ? getLong(Directives.PORT) : getLong(Directives.TLS_PORT);
     }
@@ -84,9 +85,9 @@ public final class Settings {
         return new Change(directive, Objects.requireNonNull((Object) directive.parse(words)));
     }
 
-    /// Applies a validated setting.
+    /// Stores a setting's new, already validated value.
     ///
-    /// @return the change that undoes it
+    /// @return a change that restores the previous value
     public Change apply(Change change) {
         Object before = explicitValue(change.directive);
         store(change.directive, change.value);

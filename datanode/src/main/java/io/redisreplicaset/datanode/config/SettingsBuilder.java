@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Merges the config file and the command line. Later lines win, except that `save` and `client-output-buffer-limit`
-/// lines accumulate.
+/// Builds the settings from the config file and the command line. If a directive is repeated, its last value wins.
+/// Repeated `save` and `client-output-buffer-limit` lines are combined instead.
 public final class SettingsBuilder {
     private static final String RENAME = "rename-command";
 
@@ -67,7 +67,7 @@ public final class SettingsBuilder {
     private List<String> gather(Directive<?> directive, List<String> words) {
         List<String> all = gathered.computeIfAbsent(directive, d -> new ArrayList<>());
         if (words.stream().allMatch(String::isEmpty)) {
-            // `save ""` clears all earlier save points.
+            // An empty value, as in `save ""`, discards all earlier lines for this directive.
             all.clear();
         } else {
             all.addAll(words);
@@ -79,12 +79,12 @@ public final class SettingsBuilder {
         return settings;
     }
 
-    /// The ACL `user` lines, unparsed, because this package does not know ACL rules.
+    /// The configuration's `user` lines, which define ACL users. Their rules are left for the ACL code to parse.
     public List<ConfigText.Line> users() {
         return List.copyOf(users);
     }
 
-    /// The lines that begin with `sentinel`, which a Sentinel reads itself.
+    /// The configuration's `sentinel …` lines. They are left for the Sentinel code to parse.
     public List<ConfigText.Line> sentinelLines() {
         return List.copyOf(sentinelLines);
     }

@@ -31,7 +31,7 @@ public record UpstreamAddress(String host, int port) {
                     return new UpstreamAddress(words.get(0), port);
                 }
             } catch (NumberFormatException notInteger) {
-                // Reported below as an invalid port.
+                // The port is not an integer. The error is thrown below.
             }
             throw new ConfigException("Invalid master port");
         }

@@ -165,7 +165,8 @@ public interface ValueType<T> {
     record Words() implements ValueType<List<String>> {
         @Override
         public List<String> parse(List<String> words) {
-            // CONFIG SET passes one space-separated string; the config file passes separate arguments.
+            // Split on whitespace, because CONFIG SET passes the whole list as one string. The config file passes
+            // separate arguments.
             return words.stream()
                     .flatMap(word -> List.of(word.trim().split("\\s+", -1)).stream())
                     .filter(word -> !word.isEmpty())

@@ -47,8 +47,8 @@ public final class ConfigChanges implements ConfigControl {
 
     private static final Set<String> FIXED_WHILE_LOADING = Set.of("dir", "appendonly");
 
-    /// Directives that are applied last, because a rollback cannot restore the ACL passwords or slow log entries that
-    /// they drop. Applying them never fails.
+    /// Settings that CONFIG SET applies last, because they cannot be undone if another setting fails. They discard
+    /// ACL passwords or slow log entries. Applying them never fails.
     private static final Set<Directive<?>> IRREVOCABLE = Set.of(Directives.REQUIRE_PASS, Directives.SLOWLOG_MAX_LENGTH);
 
     private final Environment env;
@@ -63,9 +63,9 @@ public final class ConfigChanges implements ConfigControl {
     /// The restrictions on CONFIG SET for a replica set member; null on a standalone node.
     private @Nullable MemberSettings member;
 
-    /// Applies the settings of the engine's core.
+    /// Applies the initial settings to the server's components, and registers callbacks for later changes.
     ///
-    /// @throws ConfigException a setting cannot be applied
+    /// @throws ConfigException if a setting cannot be applied
     public ConfigChanges(EngineCore core, Optional<ConfigFile> file) throws ConfigException {
         this.env = core.env();
         this.dataset = core.dataset();
@@ -120,7 +120,8 @@ public final class ConfigChanges implements ConfigControl {
         reaction.changed();
     }
 
-    /// Registers a callback for later changes only. Use [#applyAndWatch] unless the initial value is applied elsewhere.
+    /// Registers a callback that runs whenever the directive changes. It does not run for the current value; use
+    /// [#applyAndWatch] unless other code applies that value.
     public void onChange(Directive<?> directive, Reaction reaction) {
         if (reactions.putIfAbsent(directive, reaction) != null) {
             throw new IllegalStateException("a change callback is already registered for " + directive.name());
@@ -133,7 +134,8 @@ public final class ConfigChanges implements ConfigControl {
         reactToOldValue.add(directive);
     }
 
-    /// Enables the CONFIG SET limits of a replica set member, relative to the current settings: see [MemberSettings].
+    /// Marks this node as part of a replica set, which restricts what clients may CONFIG SET (see
+    /// [MemberSettings]). The current settings become the baseline for those restrictions.
     public void belongsToSet() {
         member = new MemberSettings(env.settings());
         memoryUse.configuredMaxMemory(member.maxMemory());
@@ -165,7 +167,8 @@ public final class ConfigChanges implements ConfigControl {
         }
     }
 
-    /// Resizes the backlog, and stores the effective size (at least one block) for CONFIG GET.
+    /// Applies `repl-backlog-size`. The backlog has a minimum size of one memory block, so the actual size is
+    /// written back for CONFIG GET to report.
     private void resizeBacklog() throws ConfigException {
         requireFits(
                 env.settings().getLong(Directives.REPL_BACKLOG_BYTES),
@@ -275,14 +278,15 @@ public final class ConfigChanges implements ConfigControl {
                 };
         };
         if (!isAllowed) {
-            // A RedisReplicaSet cannot enable protected settings, so prefer an error that says what to do instead.
+            // In a RedisReplicaSet, users cannot turn on `enable-protected-configs`. So instead of the generic error
+            // below, throw one that says which spec field to use.
             if (member != null) {
                 member.requireChangeable(directive);
             }
             throw new ConfigException("can't set protected config");
         }
         if (directive.equals(Directives.OUTPUT_LIMITS)) {
-            // Client classes that are not named keep their current limits.
+            // Put the current limits before the new ones, so that client classes that CONFIG SET omits keep theirs.
             return env.settings().check(directive, List.of(env.settings().render(directive) + " " + value));
         }
         return env.settings().check(directive, List.of(value));
@@ -307,8 +311,8 @@ public final class ConfigChanges implements ConfigControl {
         }
     }
 
-    /// Reapplies the old values after a failed CONFIG SET. This rarely fails, but another process may have bound a
-    /// released port.
+    /// Restores the old settings after a failed CONFIG SET. In rare cases this fails too, for example if another
+    /// process has taken the old port. That is only logged.
     private void rollBack(List<Settings.Change> undone) {
         for (Settings.Change change : undone) {
             Reaction reaction = reactions.get(change.directive());

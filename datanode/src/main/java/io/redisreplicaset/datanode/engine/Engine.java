@@ -64,7 +64,8 @@ import org.jspecify.annotations.Nullable;
 public final class Engine {
     public static final String SCRIPT_HOLDS_UPSTREAM = "a script is running";
 
-    /// Replies to a pipeline are flushed at this size, so that large values do not accumulate.
+    /// While a pipeline runs, its replies are flushed whenever they exceed this size, so that they do not pile up
+    /// in memory.
     private static final int MAX_GATHERED_BYTES = 1024 * 1024;
 
     private final Environment env;
@@ -120,7 +121,8 @@ public final class Engine {
                 clientState,
                 ports.membership().isMember());
         this.monitors = new Monitors(clientState.clients());
-        // While writes are paused the offset must not advance, so expiry and eviction stop too.
+        // Expiry and eviction stop while writes are paused. Their deletions would be replicated, and the replication
+        // offset must not advance during a pause.
         BooleanSupplier deletionsSuspended = () -> !ports.replication().producesStream()
                 || writePath.aofBuffer().isReplaying()
                 || pause.isPaused(env.clock().unixMillis())
@@ -248,7 +250,7 @@ public final class Engine {
         return writer;
     }
 
-    /// @param serving performs connection I/O in the middle of an iteration, while a long script yields
+    /// @param serving handles network I/O for other clients. It is called periodically while a long script runs
     public void onScriptYield(Runnable serving) {
         connections = serving;
     }
@@ -266,8 +268,8 @@ public final class Engine {
         replies = ofTheScript;
     }
 
-    /// Keeps heartbeats, replication and coordinator requests going during a long script, by running the part of
-    /// [#endOfIteration] that does not touch the keyspace.
+    /// Handles heartbeats, replication and the operator's requests while a long script runs. This is the part of
+    /// [#endOfIteration] that does not access any keys.
     private void serveSetDuringScript() {
         long now = env.clock().nanos();
         diagnostics.busy().markResponsive(now);
@@ -305,7 +307,7 @@ public final class Engine {
         return client;
     }
 
-    /// Releases a client's state after either side closed its connection.
+    /// Frees a client's subscriptions, watched keys and other state after its connection has closed.
     public void disconnected(Client client) {
         clientState.clients().remove(client);
         memoryLimits.use().recount(client, true);
@@ -336,7 +338,7 @@ public final class Engine {
         memoryLimits.use().recount(client, false);
     }
 
-    /// Begins a burst: a batch of requests received together from one client.
+    /// Prepares to run a batch of requests that arrived together from one client, such as a pipeline.
     public void beginBurst(Client client) {
         beginWork(false);
         dispatcher.beginBurst();
@@ -401,7 +403,8 @@ public final class Engine {
         replies.clear();
     }
 
-    /// Sends the replies to a batch of requests, or holds them for the write quorum.
+    /// Finishes a client's batch of requests and sends the replies. They may first have to wait until enough
+    /// replicas have acknowledged the writes.
     public void endBurst(Client client) {
         client.stopped();
         client.interacted(dispatcher.nowMillis());
@@ -452,7 +455,7 @@ public final class Engine {
         return memoryLimits.pressure();
     }
 
-    /// Why the stream from the upstream must wait; empty if it need not.
+    /// Returns why this replica cannot apply replicated commands right now, such as a running script. Empty if it can.
     public String upstreamHoldReason() {
         if (scriptYield.isActive()) {
             return SCRIPT_HOLDS_UPSTREAM;
@@ -470,16 +473,17 @@ public final class Engine {
         return scriptYield.isActive();
     }
 
-    /// Begins a batch of commands received together from the upstream.
+    /// Prepares this replica to apply a batch of replicated commands that arrived together.
     public void beginUpstreamBurst() {
         appliedUpstreamInIteration = true;
         beginWork(true);
         dispatcher.beginBurst();
     }
 
-    /// Applies one command from the replication stream, discarding its reply.
+    /// Runs one replicated command on this replica, and discards its reply.
     ///
-    /// @return the command's failure, or the most severe one among its nested commands; null on success
+    /// @return null on success, otherwise the failure. If several commands inside a transaction or script fail, it
+    ///     is the most severe one
     @Nullable
     public UnappliedCommand runFromUpstream(Client upstream, Request request, RespWriter discarded) {
         appliesUpstream = true;
@@ -489,13 +493,15 @@ public final class Engine {
         return dispatcher.failures().takeUnapplied();
     }
 
-    /// Sends `error` to clients blocked in WAIT or on keys, because this node has become a replica.
+    /// Called when this node becomes a replica. Clients blocked in WAIT or in a command such as BLPOP get `error`
+    /// and are disconnected.
     public void endWaits(String error) {
         parked.disconnectWithError(client -> client.blockReason() instanceof BlockReason.ForAcks, error);
         blocked.disconnectAll(error);
     }
 
-    /// Runs the end-of-iteration work, after all ready connections have been served.
+    /// Runs the background work, such as expiry, eviction and timeouts, at the end of each event-loop iteration.
+    /// All ready connections have been served by then.
     public void endOfIteration() {
         beginWork(false);
         dispatcher.betweenIterations(true);
@@ -528,9 +534,11 @@ public final class Engine {
         dispatcher.betweenIterations(false);
     }
 
-    /// Assigns held push messages the offset that must be committed before they are sent. Skipped during a script,
-    /// whose writes are not in the stream yet. Messages published locally on a replica depend on no write and do
-    /// not wait.
+    /// Tags new push messages, such as keyspace notifications, with the current replication offset. They are sent
+    /// once enough replicas have acknowledged that offset.
+    ///
+    /// This is skipped during a script, because the offset does not include the script's writes yet. Messages
+    /// published directly on a replica reveal no write, so they get offset 0 and do not wait.
     private void stampAnnouncements() {
         if (writePath.replyGate().hasUnstamped() && !scriptYield.isActive()) {
             boolean isLocal = ports.replication().isReplica() && !appliedUpstreamInIteration;
@@ -542,7 +550,8 @@ public final class Engine {
         }
     }
 
-    /// Called after output was flushed, so any bytes still queued are waiting for their receiver.
+    /// Checks the clients' memory usage after output has been flushed to the sockets. At this point, only output
+    /// that clients have not read yet is still buffered.
     public void outputIsSent() {
         if (wantsSample) {
             wantsSample = false;
@@ -578,7 +587,7 @@ public final class Engine {
         return eviction.hasPendingWork() && !control.pausesTicks();
     }
 
-    /// Nanoseconds that the event loop may sleep if nothing arrives.
+    /// How many nanoseconds the event loop may wait for network I/O before a timer or background task is due.
     public long maySleepNanos() {
         long now = env.clock().nanos();
         long nanos = parked.hasReadyClients() || wantsToEvict() ? 0 : Math.max(0, nextTickNanos - now);
@@ -591,8 +600,10 @@ public final class Engine {
         return nanos;
     }
 
-    /// Disconnects all application clients; control connections stay. A postponed command gets `error`, since it did
-    /// not run. A held reply is dropped, since its outcome is unknown.
+    /// Disconnects all application clients. Internal connections, such as the operator's, stay open.
+    ///
+    /// A client whose command has not run yet gets `error`. A reply that still waits for acknowledgements is
+    /// dropped, because it is unknown whether its write will survive.
     public void dropClients(String error) {
         parked.disconnectWithError(client -> client.blockReason() instanceof BlockReason.Postponed, error);
         writePath.replyGate().dropAll();
@@ -603,19 +614,21 @@ public final class Engine {
         }
     }
 
-    /// Hands eligible clients off to the next master. Does nothing during a script.
+    /// Moves client connections to the new master where possible, so that the clients need not reconnect. Does
+    /// nothing while a script is running.
     public void handOffClients() {
         if (!isInScript()) {
             clientHandoff.handOffAll();
         }
     }
 
-    /// Restores the session of a client that the old master handed off in a switchover: see [ClientHandoff#receive].
+    /// Takes over a client from the old master during a planned change of master. `state` is the client's
+    /// serialized session; see [ClientHandoff#receive].
     public void receive(Client client, byte[] state) {
         clientHandoff.receive(client, state);
     }
 
-    /// Starts or ends the write pause for the given reason.
+    /// Pauses client writes for the reason `why` if `wanted` is true. Otherwise ends the pause for that reason.
     public void holdWrites(WritePauseReason why, boolean wanted) {
         pause.holdWrites(why, wanted);
     }

@@ -18,7 +18,8 @@ import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
 import java.util.List;
 
-/// Delegates the operations behind CLIENT PAUSE, DEBUG, SHUTDOWN and similar commands to the engine's components.
+/// Implements server-wide operations such as CLIENT PAUSE, DEBUG and SHUTDOWN, by calling the component responsible for
+/// each.
 final class EngineControl implements NodeControl {
     private final Environment env;
     private final Dataset dataset;

@@ -45,10 +45,11 @@ import io.redisreplicaset.datanode.structure.KeyHash;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Creates the engine's shared state, in six groups. Main thread only.
+/// Creates the state that the server's components share, such as the data set, the clients and the memory limits. Main
+/// thread only.
 ///
-/// Only classes that wire components together see this object. They pass each component the parts that it uses.
-/// [ConfigChanges], which is created right after this object, applies the settings.
+/// Only setup code uses this object. It passes each component just the parts that the component needs. [ConfigChanges]
+/// is created next, and applies the settings.
 public final class EngineCore {
     private final Environment env;
     private final Diagnostics diagnostics;
@@ -58,8 +59,8 @@ public final class EngineCore {
     private final ClientState clientState;
     private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
 
-    /// @param random a secure generator, used for node ids and replication ids
-    /// @param memory the allocator for the data set
+    /// @param random a cryptographically secure random generator, for node ids and replication ids
+    /// @param memory allocates the memory that holds keys and values
     public EngineCore(
             Settings settings,
             Clock clock,

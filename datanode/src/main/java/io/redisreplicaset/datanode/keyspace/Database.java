@@ -69,7 +69,8 @@ public final class Database {
         return expiring.size();
     }
 
-    /// The number of keys for which [StoredKey#expiresLocally] is true.
+    /// The number of keys that this writable replica must expire itself, because its own clients wrote them
+    /// ([StoredKey#expiresLocally]).
     public int locallyExpiringSize() {
         return locallyExpiring;
     }
@@ -229,8 +230,8 @@ public final class Database {
         return records.collection(key, (encoding, root) -> updateRoot(key, encoding, root));
     }
 
-    /// Updates a key after its collection changed encoding or moved to a new allocation (`root`). A hash stays in
-    /// the expiry index only while it has field TTLs.
+    /// Updates a key after its collection changed encoding or moved in memory; `root` is the new address. Also adds
+    /// the key to, or removes it from, the index of hashes with field TTLs.
     private void updateRoot(StoredKey key, Encoding encoding, int root) {
         boolean hadFieldTimes = key.hasFieldTtls();
         if (hadFieldTimes && !encoding.hasFieldTtls()) {
@@ -363,7 +364,7 @@ public final class Database {
 
     /// Sets when a key expires, as Unix time in milliseconds.
     public void expireAt(StoredKey key, long unixMillis) {
-        long end = Math.max(0, unixMillis); // clamp: negative values are sentinels, and 0 has expired too
+        long end = Math.max(0, unixMillis); // negative values have special meanings; 0 is in the past too
         if (key.hasExpiry() && !records.shouldReallocate(key, records.expiryAt(key.record()), Long.BYTES)) {
             records.expireAt(key, end);
         } else {
@@ -371,7 +372,8 @@ public final class Database {
         }
     }
 
-    /// Sets [StoredKey#expiresLocally], provided that the key or one of its fields has a TTL.
+    /// Marks a key that this writable replica must expire itself ([StoredKey#expiresLocally]). Does nothing if
+    /// neither the key nor any of its fields has a TTL.
     public void expireLocally(StoredKey key) {
         if (key.hasAnyTtl() && !key.expiresLocally()) {
             records.expireLocally(key, true);

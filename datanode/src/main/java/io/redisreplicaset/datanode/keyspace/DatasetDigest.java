@@ -160,7 +160,8 @@ public final class DatasetDigest {
         }
     }
 
-    /// Like [#combine], but hashed again: order matters.
+    /// Adds the bytes to the digest with [#combine], then hashes the digest again, so that the result depends on
+    /// the order of calls.
     private void mixOrdered(byte[] into, byte[] bytes) {
         combine(into, bytes);
         System.arraycopy(sha1.digest(into), 0, into, 0, BYTES);

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.value.HashValue;
 
-/// Stores the expiry index position of a hash with field TTLs inside the hash, so that key records need no field for
-/// it.
+/// Tracks where each hash with field TTLs is in the expiry index. The position is stored inside the hash itself, so
+/// other keys need no space for it.
 final class ExpiringHashPositions implements ExpiryIndex.PositionStore {
     private final Memory memory;
     private final StoredKey key;
@@ -20,7 +20,8 @@ final class ExpiringHashPositions implements ExpiryIndex.PositionStore {
         return HashValue.indexSlot(memory, key.of(record).root());
     }
 
-    /// How many times a hash's index position was stored. It changes whenever a hash gets its first field TTL.
+    /// Counts how often a hash was added to the expiry index or moved within it. The count therefore grows whenever
+    /// a hash gets its first field TTL.
     long count() {
         return count;
     }

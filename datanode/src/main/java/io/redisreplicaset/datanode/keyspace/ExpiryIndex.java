@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// An expiry index for random sampling, of either the keys with a TTL or the hashes with field TTLs. It is an array
 /// that may have empty slots, and each key stores its own position.
 public final class ExpiryIndex {
-    /// Reads and writes the index position that each key stores.
+    /// Each key remembers its own position in the expiry index. This interface reads and writes that position.
     interface PositionStore {
         int position(int record);
 
@@ -24,7 +24,7 @@ public final class ExpiryIndex {
         this.slots = slots;
     }
 
-    /// Rebinds this index after the database's contents were replaced.
+    /// Switches to the expiry array of the database's new contents, for example after FLUSHDB or SWAPDB.
     void refresh(SamplingIndex newSlots) {
         slots = newSlots;
     }
@@ -34,7 +34,7 @@ public final class ExpiryIndex {
         return slots.size();
     }
 
-    /// The exclusive upper bound of the occupied positions.
+    /// The end of the used part of the index array. All keys are at lower positions.
     public int end() {
         return slots.end();
     }
@@ -55,7 +55,8 @@ public final class ExpiryIndex {
     /// A random key; null if the index is empty.
     public @Nullable StoredKey random(RandomGenerator random) {
         while (slots.size() > 0) {
-            // The loop ends: each miss fills the empty slot or trims empty slots from the end.
+            // This loop cannot run forever: whenever `at` hits an empty slot, it compacts the array, leaving fewer
+            // empty slots.
             StoredKey key = at(random.nextInt(slots.end()));
             if (key != null) {
                 return key;
@@ -83,7 +84,8 @@ public final class ExpiryIndex {
         storePosition(record, slots.add(record));
     }
 
-    /// Points a slot at the key's new record. The caller ensures that the record stores this position.
+    /// Updates a key's index entry after the key has moved in memory. The caller must store `position` in the moved
+    /// key.
     void replace(int position, int record) {
         slots.replace(position, record);
     }

@@ -33,7 +33,8 @@ final class KeyRecord implements KeyLayout {
     static final int IS_EXTERNAL = 0x20;
     static final int HAS_LONG_KEY = 0x40;
 
-    /// The flag for [StoredKey#expiresLocally]. Set only while the key or one of its fields has a TTL.
+    /// Marks a key that a writable replica must expire itself: see [StoredKey#expiresLocally]. The flag is set only
+    /// while the key or one of its fields has a TTL.
     static final int EXPIRES_LOCALLY = 0x80;
 
     private static final int CLOCK_SHIFT = 8;
@@ -80,7 +81,7 @@ final class KeyRecord implements KeyLayout {
                 : data.getInt(record + HEADER_SIZE);
     }
 
-    /// The offset of the key name in the record. Needs only the header's first byte.
+    /// The number of metadata bytes stored before the key name. Only the first byte of `header` is used.
     static int keyOffset(long header) {
         return expiryOffset(header) + ((header & HAS_EXPIRY) == 0 ? 0 : EXPIRY_SIZE);
     }

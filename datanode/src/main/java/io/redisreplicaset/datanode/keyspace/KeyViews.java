@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// A pool of `StoredKey` views that every command reuses, so that key lookups create no garbage.
+/// A pool of reusable `StoredKey` objects, so that looking up a key allocates nothing on the Java heap.
 final class KeyViews {
-    /// The pool size. A command that needs more views gets newly allocated ones.
+    /// The number of pooled `StoredKey` objects. A command that needs more gets newly allocated ones.
     private static final int MAX_KEPT = 64;
 
     private final Memory memory;

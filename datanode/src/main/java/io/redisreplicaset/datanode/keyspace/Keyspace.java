@@ -56,7 +56,8 @@ public final class Keyspace {
         return parts.memory();
     }
 
-    /// The context for creating values that belong to no key yet.
+    /// Returns what is needed to build a value before it is stored under a key: the memory, the hash function and
+    /// the encoding limits.
     public ValueParts values() {
         return parts.values();
     }
@@ -87,7 +88,7 @@ public final class Keyspace {
         return total;
     }
 
-    /// A counter that changes whenever a hash gets its first field TTL.
+    /// A counter for detecting new hashes with field TTLs. It grows whenever a hash gets its first field TTL.
     public long fieldTtlVersion() {
         return parts.hashPositions().count();
     }
@@ -116,7 +117,8 @@ public final class Keyspace {
             if (!hasPendingLazyFree()) {
                 return false;
             }
-            // Run lazy free now: otherwise it waits for the end of the script or transaction that deleted the values.
+            // Memory is short, so free deleted values now. Normally lazy free would not run until the current script or
+            // transaction has ended.
             lazyFree.free(BUCKETS_PER_SLICE);
         }
         return parts.reservation().prepare(bytes, allocations, databases);
@@ -155,18 +157,20 @@ public final class Keyspace {
         }
     }
 
-    /// Invalidates the memory reservation after keys were inserted without [#prepare], as in an RDB load.
+    /// Call this after inserting keys without [#prepare], as an RDB load does. Those keys may have used up the
+    /// memory reserved for writes, so the next write reserves it again.
     public void wasFilled() {
         parts.reservation().invalidate();
     }
 
-    /// Creates an empty temporary keyspace in the same memory, to load into and then [#adopt] or [#discard].
+    /// Creates an empty temporary keyspace to load data into. It shares this keyspace's allocator. Afterwards, make
+    /// it live with [#adopt] or drop it with [#discard].
     public Keyspace blank() {
         return new Keyspace(parts, lazyFree, databases.size());
     }
 
-    /// Takes over the contents of a keyspace from [#blank] and lazily frees its own. `loaded` must not be used
-    /// afterwards.
+    /// Replaces all data with that of `loaded`, a temporary keyspace created by [#blank]. The old data is freed
+    /// lazily. `loaded` must not be used afterwards.
     public void adopt(Keyspace loaded) {
         loaded.contents.activate();
         lazyFree.addAll(contents.discard());
@@ -175,7 +179,8 @@ public final class Keyspace {
         databases.forEach(database -> database.refresh(contents, 0));
     }
 
-    /// Lazily frees a keyspace from [#blank] that was not adopted. It must not be used afterwards.
+    /// Drops this temporary keyspace, which [#blank] created, and frees its data lazily. It must not be used
+    /// afterwards.
     public void discard() {
         lazyFree.addAll(contents.discard());
     }
@@ -210,7 +215,8 @@ public final class Keyspace {
         endCommand();
     }
 
-    /// Like [#lazyFreeStep], but the current command's `StoredKey` views stay valid.
+    /// Does one step of lazy free in the middle of a command. Unlike [#lazyFreeStep], it leaves the command's
+    /// `StoredKey` objects valid.
     public void lazyFreeStepDuringCommand() {
         lazyFree.free(BUCKETS_PER_SLICE);
     }

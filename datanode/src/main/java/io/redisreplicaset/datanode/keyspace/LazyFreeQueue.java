@@ -33,7 +33,8 @@ final class LazyFreeQueue {
         return waiting.isEmpty() && !records.hasPendingLazyFree();
     }
 
-    /// Frees the records of some buckets, or a part of a large value.
+    /// Does one step of lazy free. It frees either part of a large value, or the keys in up to `maxBuckets` hash
+    /// buckets of a flushed database.
     void free(int maxBuckets) {
         if (records.hasPendingLazyFree()) {
             freed += records.lazyFreeStep() ? 1 : 0;

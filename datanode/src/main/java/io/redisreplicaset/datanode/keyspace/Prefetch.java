@@ -6,8 +6,11 @@ import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.Encoding;
 import io.redisreplicaset.datanode.value.StreamValue;
 
-/// Prefetches the keys of upcoming commands, given as ranges of one buffer, into the CPU cache. Each pointer level is
-/// fetched for all keys together, so that the cache misses overlap. It affects only speed.
+/// Loads the keys of upcoming commands into the CPU cache. This affects only speed. Key names are passed as ranges of
+/// one buffer.
+///
+/// A lookup follows the pointers shown below. Each step is done for all keys together, so that the CPU waits for their
+/// cache misses in parallel.
 ///
 /// ```
 ///     bucket -> record -> root of the value -+-> bucket -> record of an element
@@ -55,7 +58,8 @@ public final class Prefetch {
         }
     }
 
-    /// Prefetches the batch and clears it. A single key is skipped, since there are no cache misses to overlap.
+    /// Loads the collected keys into the CPU cache and clears the batch. A batch of one key is skipped, because the
+    /// gain comes from loading several keys in parallel.
     public void run(Database database, byte[] buffer) {
         if (count > 1) {
             for (int i = 0; i < count; i++) {

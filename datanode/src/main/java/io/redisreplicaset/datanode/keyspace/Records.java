@@ -10,8 +10,8 @@ import java.util.Deque;
 
 /// Allocates, updates and frees key records ([KeyRecord]). Main thread only.
 final class Records implements ExpiryIndex.PositionStore {
-    /// During a snapshot, a key and value up to this size are copied to a new allocation instead of modified in
-    /// place, which would cost a 4 KiB copy-on-write block.
+    /// While a snapshot runs, modifying a key in place forces a 4 KiB copy-on-write. For a key and value up to this
+    /// size, it is cheaper to move them to a new allocation.
     private static final int MAX_REALLOCATE_BYTES = 1024;
 
     private final Memory memory;
@@ -30,7 +30,10 @@ final class Records implements ExpiryIndex.PositionStore {
         return collection(key, (encoding, root) -> updateRoot(key, encoding, root));
     }
 
-    /// @param holder must call [#updateRoot] when the collection's root or encoding changes
+    /// Returns the key's collection value.
+    ///
+    /// @param holder notified when the collection moves in memory or changes its encoding; it must then call
+    ///     [#updateRoot]
     CollectionValue collection(StoredKey key, CollectionValue.Holder holder) {
         return CollectionValue.of(values, key.encoding(), key.root(), holder);
     }
@@ -87,8 +90,8 @@ final class Records implements ExpiryIndex.PositionStore {
         return record;
     }
 
-    /// Allocates a record that takes over the value of `old`. The caller fills in the key, and frees the old record but
-    /// not its value.
+    /// Allocates a new key entry with the same value as `old`. The caller must write the key name and free the old
+    /// entry. It must not free the value, which the new entry now owns.
     int makeWithValueOf(StoredKey old, int keyLength, long expireAt) {
         if (old.isExternal()) {
             int value = memory.reference(old.valueAt());
@@ -111,9 +114,10 @@ final class Records implements ExpiryIndex.PositionStore {
         return (memory.getByte(at) & KeyRecord.IS_EXTERNAL) == 0 ? here : memory.at(memory.getInt(here));
     }
 
-    /// Reuses a record for a new inline string, if it fits without wasting much space. The caller fills in the value.
+    /// Tries to reuse the key's current allocation for a new string value. The value must fit without wasting much
+    /// space. On success, the caller writes the value.
     ///
-    /// @return whether the record was reused
+    /// @return whether the allocation was reused
     boolean reuse(StoredKey key, int clock, Encoding encoding, int valueLength, long expireAt) {
         boolean hasExpiry = expireAt != StoredKey.NO_EXPIRY;
         if (key.isExternal()
@@ -138,7 +142,8 @@ final class Records implements ExpiryIndex.PositionStore {
         return true;
     }
 
-    /// Whether reallocating the record is cheaper than the copy-on-write that modifying this range would cause.
+    /// Whether to move the key to new memory instead of modifying the given bytes in place. During a snapshot,
+    /// moving a small key is cheaper than a copy-on-write.
     boolean shouldReallocate(StoredKey key, long at, long length) {
         return !memory.isFreeToWrite(at, length) && memory.sizeOf(key.record()) <= MAX_REALLOCATE_BYTES;
     }
@@ -232,7 +237,7 @@ final class Records implements ExpiryIndex.PositionStore {
         memory.free(key.record());
     }
 
-    /// Frees a collection that belongs to no key: one slice now, the rest lazily between commands.
+    /// Frees a collection that no key uses. The first part is freed now, and any remainder lazily between commands.
     void free(CollectionValue value) {
         if (!value.freeIncrementally()) {
             pendingFree.add(value);

@@ -30,20 +30,21 @@ public final class StoredKey {
         this.data = data;
     }
 
-    /// Points this view at another key's record.
+    /// Reuses this object for a different key, which is stored at `itsRecord`.
     StoredKey of(int itsRecord) {
         isHashed = false;
         return at(itsRecord);
     }
 
-    /// Points this view at the record of another key whose hash is known.
+    /// Reuses this object for a different key, which is stored at `itsRecord`. Passing the key's hash code avoids
+    /// computing it again.
     StoredKey of(int itsRecord, int itsHash) {
         hash = itsHash;
         isHashed = true;
         return at(itsRecord);
     }
 
-    /// Points this view at a new record of the same key, or rereads a modified header.
+    /// Refreshes this object after its key has moved in memory or the key's header has changed.
     StoredKey at(int itsRecord) {
         record = itsRecord;
         at = data.at(itsRecord);
@@ -154,7 +155,7 @@ public final class StoredKey {
         return HashValue.earliestExpiry(data, encoding(), root());
     }
 
-    /// The reference to the collection's root allocation.
+    /// The off-heap pointer to the key's collection value, such as a hash or a list.
     int root() {
         return data.getInt(valueAt());
     }

@@ -91,7 +91,7 @@ public final class StringBatchInserter {
         return again;
     }
 
-    /// Frees the records that have not been inserted.
+    /// Abandons the batch, and frees the keys that are not in the database yet.
     public void discard() {
         for (StoredKey key = new StoredKey(memory); entered < count; entered++) {
             records.free(key.of(made[entered]));

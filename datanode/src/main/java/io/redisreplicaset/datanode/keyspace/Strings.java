@@ -88,11 +88,13 @@ public final class Strings {
         }
     }
 
-    /// Returns a zero-copy view of at least [SharedBytes#MIN_BYTES] of a string, unaffected by later writes to the
-    /// key. The caller releases it.
+    /// Returns part of a string without copying it. The part must be at least [SharedBytes#MIN_BYTES] long. Later
+    /// writes to the key do not affect the result, and the caller must release it.
     ///
-    /// @return null for less than half of the value: a view keeps the whole value allocated, and makes the next
-    ///     edit copy it
+    /// Sharing keeps the whole string allocated and forces the next write to copy it, so small parts are not
+    /// shared.
+    ///
+    /// @return null if the part is less than half of the string
     public @Nullable SharedBytes share(StoredString value, int from, int count) {
         if (count < value.length() / 2) {
             return null;
@@ -124,7 +126,8 @@ public final class Strings {
         memory.copy(memory.positionOf(source), openRange(key, at, source.length()), source.length());
     }
 
-    /// Extends the string to cover a range, and returns the position at which the caller fills that range.
+    /// Prepares to write `count` bytes at offset `at` of the string, growing the string if needed. Returns the
+    /// memory address to write to.
     private long openRange(StoredKey key, int at, int count) {
         int before = makeEditable(key, Math.max(key.string().length(), at + count));
         int from = Math.min(before, at);
@@ -164,9 +167,10 @@ public final class Strings {
         return length;
     }
 
-    /// The capacity for a growing string, rounded up in fixed steps so that it depends only on the length. An RDB
-    /// does not store capacities, so a replica or an AOF replay could otherwise need far more memory than the
-    /// master.
+    /// Returns the capacity to allocate for a growing string: its length, rounded up.
+    ///
+    /// The result must depend only on the length, because an RDB does not store capacities. Otherwise the same
+    /// writes could need far more memory on a replica, or in an AOF replay, than on the master.
     private static int withSpare(int wanted) {
         long step = Math.max(MIN_STEP_BYTES, Integer.highestOneBit(wanted) / SPARE_DIVISOR);
         return (int) Math.min(Math.ceilDiv(wanted, step) * step, MAX_BYTES);

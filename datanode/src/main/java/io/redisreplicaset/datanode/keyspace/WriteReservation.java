@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Reserves memory for write commands before they change anything.
 final class WriteReservation {
-    /// Overhead allowances: per command for hash table growth, and per key or value.
+    /// Extra bytes reserved for each command, in case a hash table has to grow.
     private static final long COMMAND_BYTES = 4096;
 
     private static final int ALLOCATION_BYTES = 64;
@@ -14,19 +14,22 @@ final class WriteReservation {
     /// Extra bytes reserved in advance, because searching for free memory on every command is too slow.
     private static final long AHEAD = 4L << 20;
 
-    /// The most commands that one reservation can cover. Each may need one slot in the expiry index.
+    /// The maximum number of commands that can run before memory is reserved again. The expiry index keeps this
+    /// many entries free, since each command may add a TTL.
     static final int MAX_COMMANDS = (int) (AHEAD / COMMAND_BYTES) + 1;
 
     private final Memory memory;
 
-    /// The unused bytes of the current reservation.
+    /// The bytes that are still reserved for upcoming write commands.
     private long left;
 
     WriteReservation(Memory memory) {
         this.memory = memory;
     }
 
-    /// @param allocations the number of keys and values
+    /// Reserves memory for a command that will store `bytes` of data.
+    ///
+    /// @param allocations how many keys and values the command will store
     /// @return false if the memory is not available
     boolean prepare(long bytes, int allocations, List<Database> databases) {
         long wanted = COMMAND_BYTES + bytes + (long) allocations * ALLOCATION_BYTES;
@@ -56,7 +59,8 @@ final class WriteReservation {
         }
     }
 
-    /// Drops the reservation, because memory was allocated outside a command.
+    /// Makes the next write reserve memory again. Call it after allocating outside a command, which may have used
+    /// up the reserved memory.
     void invalidate() {
         left = 0;
     }

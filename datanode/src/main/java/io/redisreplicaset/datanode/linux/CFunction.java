@@ -12,10 +12,10 @@ import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// A libc function that takes up to six integer or pointer arguments and returns one.
+/// Calls a libc function with up to six integer or pointer arguments and an integer or pointer result.
 ///
-/// Every function is called with six longs: x86-64 and ARM pass them in registers, and the callee ignores unused ones.
-/// Linking each additional signature would block clients for about 20 ms.
+/// All functions share one signature of six longs, because linking each further signature would block clients for about
+/// 20 ms. Extra arguments are harmless: x86-64 and ARM pass them in registers, which the function ignores.
 @SuppressWarnings("restricted") // the node's launcher and its tests allow native access
 public final class CFunction {
     private static final int REGISTERS = 6;
@@ -26,7 +26,8 @@ public final class CFunction {
                     FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
                     Linker.Option.captureCallState("errno"));
 
-    /// The errno buffer, reused per thread: `malloc` blocks while the JVM trims the C heap, which can take 56 ms.
+    /// The buffer that receives errno. Each thread reuses its own to avoid `malloc`, which can block for 56 ms
+    /// while the JVM trims the C heap.
     private static final ThreadLocal<MemorySegment> STATE =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(CALL_STATE));
 

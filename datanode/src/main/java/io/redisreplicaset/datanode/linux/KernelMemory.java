@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The kernel's figures for memory that counts against a container's limit and cannot be reclaimed. Each is 0 where the
-/// system does not report it.
+/// Reads from the kernel how much unreclaimable memory counts against the container's limit. Each method returns 0 if
+/// the system does not report its value.
 public final class KernelMemory {
     /// The cgroup v2 mount point. In a container it shows the container's cgroup; on a host it shows the root
     /// cgroup, which has no `memory.max`.

@@ -24,8 +24,8 @@ public final class ThreadUsage {
     /// @param sleeps voluntary context switches, for example for a lock, disk I/O or garbage collection
     public record Reading(long runNanos, long queuedNanos, long sleeps) {}
 
-    /// Linked on first use, so that the main thread does not wait at startup while another thread initialises native
-    /// calls.
+    /// A holder class that looks up the libc functions on first use. Doing so at startup would make the main thread
+    /// wait for another thread, which is initialising native calls.
     private static final class Calls {
         static final CFunction CLOCK_GET_TIME = new CFunction("clock_gettime");
         static final CFunction GET_USAGE = new CFunction("getrusage");

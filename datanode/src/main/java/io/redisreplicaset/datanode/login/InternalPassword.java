@@ -14,8 +14,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The internal password that the coordinator and data nodes share and clients do not know. It produces proofs without
-/// revealing the password: there is no public getter, and `toString` hides it.
+/// The password with which the operator and the data nodes authenticate each other. Clients do not know it. To prevent
+/// leaks, it has no public getter and `toString` hides it.
 public final class InternalPassword {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int NONCE_BYTES = 16;
@@ -23,8 +23,8 @@ public final class InternalPassword {
     private static final int SEAL_NONCE_BYTES = 12;
     private static final int SEAL_TAG_BITS = 128;
 
-    /// The passwords; two during a rotation. This node answers challenges with the first, and accepts any from a node
-    /// it calls.
+    /// The valid passwords: normally one, and two during a password rotation. Incoming challenge-response logins
+    /// use the first. Outgoing logins use whichever one the other node knows.
     private volatile List<byte[]> keys;
 
     private final RandomGenerator random;
@@ -39,7 +39,7 @@ public final class InternalPassword {
         byte[] _ = sign(keys.getFirst(), "");
     }
 
-    /// Sets the passwords for new logins. Authenticated connections stay logged in.
+    /// Replaces the passwords used for future logins. Connections that are already authenticated stay logged in.
     ///
     /// @param texts the new passwords; an empty list is ignored
     public void replace(List<String> texts) {
@@ -50,8 +50,8 @@ public final class InternalPassword {
         }
     }
 
-    /// The passwords of an internal user. The operator uses the root password, and the others are derived from it
-    /// one-way, so all rotate together and a derived one reveals no other.
+    /// Returns the valid passwords of an internal user. Each user's password is derived from the operator's with an
+    /// HMAC. So all passwords rotate together, and leaking a derived one reveals no other.
     List<byte[]> keys(InternalUser user) {
         return user == InternalUser.OPERATOR
                 ? keys
@@ -64,7 +64,7 @@ public final class InternalPassword {
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// Decrypts text that the coordinator encrypted with this node's current password; empty if decryption fails.
+    /// Decrypts text that the operator encrypted with this node's current password. Returns empty if decryption fails.
     public Optional<String> unseal(String base64) {
         try {
             byte[] sealed = Base64.getDecoder().decode(base64);
@@ -106,14 +106,16 @@ public final class InternalPassword {
         return HexFormat.of().formatHex(nonce);
     }
 
-    /// Whether the text is a well-formed nonce. The fixed length keeps different logins from signing the same text.
+    /// Whether the text is a valid nonce: exactly 32 hex digits. Nonces are concatenated for signing, and a fixed
+    /// length keeps the result unambiguous.
     public static boolean isNonce(String text) {
         return text.length() == 2 * NONCE_BYTES && text.chars().allMatch(HexFormat::isHexDigit);
     }
 
     /// Computes the HMAC that proves knowledge of the password.
     ///
-    /// @param side `node` or `caller`, so that neither side can reflect the other's proof
+    /// @param side who is signing: `node` (the server) or `caller` (the client). Including it stops an attacker
+    ///     from sending an HMAC back as its own
     static String proof(byte[] key, String side, String address, String callerNonce, String nodeNonce) {
         String signed = String.join(" ", "replicaset-login-1", side, address, callerNonce, nodeNonce);
         return HexFormat.of().formatHex(sign(key, signed));

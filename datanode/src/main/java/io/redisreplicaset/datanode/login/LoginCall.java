@@ -13,7 +13,7 @@ public final class LoginCall {
 
     public static final String PROOF = "PROOF-1";
 
-    /// Log text that explains why a genuine peer may fail authentication.
+    /// The hint that is logged when another data node fails authentication.
     public static final String POSSIBLE_CAUSES = "it uses a different internal password, or NAT rewrites its address";
 
     private static final String USER = InternalUser.NODE.user().name();
@@ -33,10 +33,11 @@ public final class LoginCall {
         return List.of("AUTH", USER, HELLO, nonce);
     }
 
-    /// Verifies the peer's proof and returns the second AUTH command, which logs this node in.
+    /// Checks the HMAC with which the peer shows that it knows the password. If it is valid, returns the second
+    /// AUTH command, which logs this node in.
     ///
-    /// @param answer the reply to [#hello]
-    /// @return empty if the peer's proof is invalid; nothing more may be sent to it then
+    /// @param answer the peer's reply to the first AUTH command, [#hello]
+    /// @return empty if the HMAC is invalid; the caller must then send nothing more
     public Optional<List<String>> proof(String answer) {
         String[] words = answer.split(" ", -1);
         if (words.length != 3 || !words[0].equals(PROOF) || !InternalPassword.isNonce(words[1])) {

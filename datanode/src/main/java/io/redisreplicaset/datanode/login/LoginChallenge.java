@@ -20,7 +20,8 @@ public final class LoginChallenge {
         this.nodeNonce = nodeNonce;
     }
 
-    /// The user that a valid proof authenticates, regardless of the user name sent with the proof.
+    /// The user who is logging in, as named in the first AUTH command. The user name in the second AUTH command is
+    /// ignored.
     public InternalUser user() {
         return user;
     }

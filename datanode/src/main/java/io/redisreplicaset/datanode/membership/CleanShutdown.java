@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.membership;
 
 import io.redisreplicaset.datanode.replication.ReplicationId;
 
-/// The replication position saved at a clean shutdown by a node that held every write it had acknowledged. Loading
-/// exactly this position at startup proves that it still holds them.
+/// The replication ID and offset saved at a clean shutdown. They are saved only if the node holds every write that it
+/// acknowledged. If the data loaded at the next startup matches them, no such write was lost.
 public record CleanShutdown(long historyEpoch, ReplicationId replicationId, long offset) {
     public CleanShutdown {
         if (historyEpoch < 0 || offset < 0) {

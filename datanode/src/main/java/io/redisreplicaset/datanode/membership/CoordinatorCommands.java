@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The commands with which the coordinator controls this data node: fence it, promote it, and assign its upstream and
-/// heartbeat peers.
+/// Handles the `REPLICASET` commands that the operator sends to this data node. They request its vote in an election,
+/// make it a master or a replica, and set its heartbeat peers.
 public final class CoordinatorCommands {
     private final NodeState node;
 
@@ -21,7 +21,8 @@ public final class CoordinatorCommands {
         this.node = node;
     }
 
-    /// `REPLICASET FENCE`: promises never again to serve an epoch below `newEpoch`.
+    /// Handles `REPLICASET FENCE`, the operator's request for a vote in election term `newEpoch`. From then on,
+    /// this node refuses to be a master or replica in any earlier term.
     public Outcome fence(String setId, long newEpoch, String coordinator, long nowNanos) {
         Optional<Refused> refusal =
                 node.config.refusalOf(setId).or(() -> node.promises.refusalToPromise(newEpoch, coordinator));
@@ -47,14 +48,15 @@ public final class CoordinatorCommands {
         return new Accepted(effects);
     }
 
-    /// Checks, after the disk write and before replying, that the epoch promised in [#fence] has not been
-    /// superseded by a higher one meanwhile. Returns the error if it has, otherwise empty.
+    /// Checks that the vote cast in [#fence] is still current, since a newer election may have started while the
+    /// vote was being written to disk. Call it just before replying. Returns the error reply, or empty if the vote
+    /// stands.
     public Optional<Refused> recheckPromise(long promisedEpoch, String coordinator) {
         return node.promises.refusalToPromise(promisedEpoch, coordinator);
     }
 
-    /// `REPLICASET PROMOTE`: makes this node the master of `newEpoch`. The same coordinator must have reserved that
-    /// epoch with `REPLICASET FENCE` first.
+    /// Handles `REPLICASET PROMOTE`, which makes this node the master for election term `newEpoch`. The same
+    /// operator process must first have obtained this node's vote for that term with `REPLICASET FENCE`.
     public Outcome promote(String setId, long newEpoch, String coordinator, int writeQuorum, List<String> voters) {
         Optional<Refused> refusal = node.config
                 .refusalOf(setId)
@@ -134,8 +136,8 @@ public final class CoordinatorCommands {
         }
         node.setRole(Role.REPLICA);
         node.promises.consumePromotion();
-        // Persist the upstream's epoch before acking any write in it, so that after a crash this node knows the highest
-        // epoch in which it may have acked. `Intactness` relies on that.
+        // Save the new epoch to disk before acknowledging any of its writes. After a crash, `Intactness` uses the saved
+        // epoch to decide how far this node must catch up.
         effects.addAll(
                 node.promises.change(meta -> meta.havingSeen(upstream.epoch()).following(upstream)));
         if (!isAlreadyLinked) {
@@ -146,13 +148,16 @@ public final class CoordinatorCommands {
         return effects;
     }
 
-    /// `REPLICASET EXPECT`: only checks the set ID, and changes no membership state.
+    /// Handles `REPLICASET EXPECT`, which checks that this node belongs to the given replica set. It changes no
+    /// failover state.
     public Outcome expect(String setId) {
         return node.config.refusalOf(setId).<Outcome>map(refused -> refused).orElseGet(() -> new Accepted(List.of()));
     }
 
-    /// `REPLICASET PAUSE`: blocks writes for at most `millis`; 0 resumes them. 0 also reinstates a master that
-    /// stepped down for a FENCE whose new epoch has not been persisted yet.
+    /// Handles `REPLICASET PAUSE`, which blocks writes for at most `millis`. A value of 0 resumes writes.
+    ///
+    /// If this master has stepped down for an election but its vote is not on disk yet, 0 also makes it the master
+    /// again.
     public Outcome pause(String setId, long millis, long nowNanos) {
         Optional<Refused> refusal = node.config.refusalOf(setId);
         if (refusal.isPresent()) {
@@ -177,8 +182,8 @@ public final class CoordinatorCommands {
                         : node.mastership.pause(nowNanos + millis * 1_000_000));
     }
 
-    /// Whether this node stepped down as master for a FENCE whose new epoch is not on disk yet. No election can
-    /// have counted its vote, so it may resume as master of its old epoch.
+    /// Whether this node, which stepped down for an election, may simply resume as master. That is safe while its
+    /// vote is not on disk, because no election can have counted the vote yet.
     private boolean canUndoFence() {
         return node.role() == Role.FENCED
                 && node.epoch() > 0

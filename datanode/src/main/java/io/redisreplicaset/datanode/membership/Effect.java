@@ -2,43 +2,48 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
 
-/// An action that the caller must execute for the membership state machine. Safety depends on the order: each effect
-/// completes before the next starts, and the triggering command gets its reply after the last. Only [PersistMeta] is
-/// asynchronous. [Notification] effects change no state.
+/// An action that the failover state machine asks its caller to perform, such as closing a connection.
 ///
-/// No effect opens or closes writes or blocks clients. The state machine updates
-/// [NodeMembership#writesOpenUntilNanos()] and its verdicts itself, closing before the first effect and opening after
-/// [AppendMarker] is confirmed, so a missed effect cannot leave writes open.
+/// The caller must finish each effect before starting the next, and reply to the triggering command after the last.
+/// Only [PersistMeta] is asynchronous. [Notification] effects change no state.
+///
+/// The state machine blocks and allows client commands itself (see [NodeMembership#writesOpenUntilNanos()]), so a
+/// missed effect cannot leave writes enabled. It stops writes before the first effect, and allows them only after
+/// [AppendMarker] is confirmed.
 public sealed interface Effect {
-    /// A notification of a change that has already happened. Safety does not depend on it.
+    /// An effect that only reports a change, such as a log message. Skipping one cannot make a failover unsafe.
     sealed interface Notification extends Effect {}
 
-    /// Start writing and fsyncing `node.meta`, and call [NodeMembership#persisted] when done. Until then the node keeps
-    /// running, but neither reports the promise nor acks the epoch, and the triggering command's reply waits. If
-    /// the write fails, reply with an error, since a forgotten promise can elect two masters, and retry.
+    /// Write and fsync `node.meta`, which holds this node's election vote, in the background. Call
+    /// [NodeMembership#persisted] when done, and only then reply to the triggering command.
+    ///
+    /// Meanwhile the node keeps running, but does not report its vote or acknowledge writes of the new epoch. If
+    /// the write fails, reply with an error and retry it: a vote lost in a crash could lead to two masters.
     record PersistMeta(NodeMeta meta) implements Effect {}
 
-    /// Disconnect all ordinary clients. Blocked commands get `error` (they did not run, so a retry is safe). Executed
-    /// commands with a pending reply get none (their outcome is unknown).
+    /// Disconnect all application clients. A command that has not run yet gets `error`, so it is safe to retry. A
+    /// command that has run but still awaits its reply gets no reply, because its write may or may not survive.
     record DropClients(String error) implements Effect {}
 
-    /// In a switchover, hand clients that asked for the master over to the next master, with their unexecuted commands.
-    /// Clients that asked for this specific node are disconnected, as by [DropClients].
+    /// During a planned change of master, forward client connections and their unexecuted commands to the new
+    /// master. Clients that asked for this specific node, rather than for the master, are disconnected as in
+    /// [DropClients].
     record HandOffClients(String error) implements Effect {}
 
     /// Close the link to the upstream without reconnecting. Data received but not yet applied must be neither applied
     /// nor acked.
     record CloseUpstream() implements Effect {}
 
-    /// Connect to the upstream, closing any other link first, and reconnect whenever the link is lost. The handshake
-    /// calls [ReplicaSide#upstreamAnswered].
+    /// Start replicating from `upstream`, and reconnect whenever the connection is lost. Close any previous
+    /// replication link first. Each replication handshake must be checked with [ReplicaSide#upstreamAnswered].
     record ConnectUpstream(Upstream upstream) implements Effect {}
 
     /// Switch to a new replication ID, keep the current one as secondary, and disconnect all replicas so that they
     /// learn it.
     record ShiftReplicationId() implements Effect {}
 
-    /// Append the epoch marker to the replication stream and pass its end offset to [NodeMembership#markerAppended].
+    /// Append the entry that announces this master's epoch to the replication stream. Then call
+    /// [NodeMembership#markerAppended] with the offset at which the entry ends.
     record AppendMarker(HistoryMarker marker) implements Effect {}
 
     /// Keep heartbeat connections to exactly these peers.
@@ -48,7 +53,7 @@ public sealed interface Effect {
         }
     }
 
-    /// Save and fsync the data. If that fails, skip the remaining effects.
+    /// Save the data set to disk and fsync it. If that fails, the caller must skip the actions that follow this one.
     record SaveSnapshot() implements Effect {}
 
     /// Push the status to all `REPLICASET WATCH` clients, with this event name.

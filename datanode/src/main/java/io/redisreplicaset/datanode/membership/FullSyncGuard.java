@@ -7,8 +7,8 @@ import java.util.Optional;
 public final class FullSyncGuard {
     private FullSyncGuard() {}
 
-    /// The upstream's check. Returns empty if the full sync is allowed, otherwise the error reply without its leading
-    /// `-`.
+    /// Checks that sending a full sync would not overwrite newer data on the replica. Returns empty if the sync is
+    /// allowed, otherwise the error reply without its leading `-`.
     ///
     /// @param requestedOffset the replica's reported offset; -1 if it requested a full sync
     public static Optional<String> refusalToServe(
@@ -31,8 +31,8 @@ public final class FullSyncGuard {
         return Optional.empty();
     }
 
-    /// Whether a replica may replace its data with the RDB from a full sync. An RDB that is behind its data is
-    /// rejected, or a lagging upstream in a chain could roll back acknowledged writes.
+    /// Whether a replica may load the RDB from a full sync. The RDB must be at least as recent as the replica's own
+    /// data. Otherwise, syncing from another replica that lags could undo acknowledged writes.
     public static boolean mayReplace(
             long ownHistoryEpoch, long ownOffset, long snapshotHistoryEpoch, long snapshotOffset) {
         if (ownHistoryEpoch == 0) {

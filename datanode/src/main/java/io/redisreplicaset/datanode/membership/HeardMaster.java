@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.membership;
 
-/// The last heartbeat reply from the master of the highest epoch seen. Unlike a peer table entry, it survives that
-/// master's restart or address change, so an operator that was down can still time the failover.
+/// Records when the most recently elected master last answered a heartbeat. This is kept even if that master restarts
+/// or changes its address. An operator that was down uses it to learn how long the master has been silent.
 ///
-/// @param epoch 0 if no master has replied to this process
+/// @param epoch that master's epoch; 0 if no master has replied to this process
 /// @param agoMillis time since that heartbeat was sent; -1 if no master has replied
 public record HeardMaster(long epoch, long agoMillis) {
     public static final HeardMaster NONE = new HeardMaster(0, -1);

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.membership;
 
-/// The reply to `REPLICASET HEARTBEAT`.
+/// A node's reply to `REPLICASET HEARTBEAT`. Older releases omit the two durations, which then count as 0.
 ///
-/// @param role the role name; an unknown name counts as no role
-/// @param busyMillis how long the node's main thread has been busy; 0 if it is not, or runs an older release
-/// @param stalledMillis how long it has applied nothing although its upstream is ahead; likewise 0
+/// @param role the node's role name; an unknown name counts as no role
+/// @param busyMillis how long the node's main thread has been busy; 0 if it is not
+/// @param stalledMillis how long the node has lagged without applying any replicated data; 0 if it is not stuck
 public record HeartbeatAnswer(
         String nodeId,
         String name,
@@ -15,7 +15,7 @@ public record HeartbeatAnswer(
         long busyMillis,
         long stalledMillis) {
 
-    /// The reply of a data node that is neither busy nor stalled.
+    /// Creates a heartbeat reply with `busyMillis` and `stalledMillis` set to 0.
     public HeartbeatAnswer(String nodeId, String name, long promisedEpoch, String role, long epoch, long offset) {
         this(nodeId, name, promisedEpoch, role, epoch, offset, 0, 0);
     }

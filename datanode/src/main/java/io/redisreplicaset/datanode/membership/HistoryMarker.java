@@ -4,16 +4,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The epoch marker: the replication stream entry that begins an epoch. It names the voters, the write quorum and the
-/// root epoch, in which the data set started empty.
+/// The epoch marker: the entry that a new master writes to the replication stream to begin its epoch (election term).
+/// `rootEpoch` is the epoch in which the data set started empty.
 ///
-/// It is sent as an ordinary `PUBLISH` on [#CHANNEL], so a plain Redis replica forwards it unchanged, and is stored in
-/// the RDB aux field [#SNAPSHOT_FIELD]. A node's `historyEpoch` is that of the last marker it *applied*: a lagging
-/// replica that has merely connected to the new master must not outrank one that holds the old master's full log.
+/// The marker is an ordinary `PUBLISH` on [#CHANNEL], so a plain Redis replica forwards it unchanged. RDB files store
+/// it in the aux field [#SNAPSHOT_FIELD].
 ///
-/// @param voters node IDs; each identifies a disk, not a pod
+/// Elections rank nodes by the last marker that they *applied* (`historyEpoch`). So a lagging replica gains no
+/// advantage by merely connecting to the new master.
+///
+/// @param voters the IDs of the voting nodes; each identifies a disk, not a pod
 /// @param writeQuorum how many voters, including the master, must hold a write before it is committed
-/// @param source the import state; the master writes a new marker whenever it changes
+/// @param source the state of an import from an external server; the master writes a new marker when it changes
 public record HistoryMarker(
         String setId, long epoch, List<String> voters, int writeQuorum, long rootEpoch, Optional<SourceMark> source) {
     public static final String CHANNEL = "__replicaset__:epoch";
@@ -42,7 +44,7 @@ public record HistoryMarker(
         }
     }
 
-    /// Creates an epoch marker for a replica set that is not importing from, or being imported by, another server.
+    /// A constructor for the usual case, in which the replica set takes no part in a data import.
     public HistoryMarker(String setId, long epoch, List<String> voters, int writeQuorum, long rootEpoch) {
         this(setId, epoch, voters, writeQuorum, rootEpoch, Optional.empty());
     }
@@ -51,12 +53,14 @@ public record HistoryMarker(
         return new HistoryMarker(setId, epoch, voters, writeQuorum, rootEpoch, mark);
     }
 
-    /// Whether the stream after this marker is relayed verbatim from an import source.
+    /// Whether the replication stream after this entry is an exact copy of the stream of an external server that is
+    /// being imported.
     public boolean beginsRelay() {
         return source.isPresent() && source.get().stage() == SourceStage.FOLLOWING;
     }
 
-    /// Converts a local offset to the import source's position, given that this is the last marker before `offset`.
+    /// Converts a local replication offset to the matching position on the external server being imported. Call it
+    /// on the last `HistoryMarker` before `offset`.
     Optional<SourcePosition> sourcePosition(long offset) {
         return source.flatMap(mark -> mark.position().map(at -> {
             long relayed = beginsRelay() ? offset - mark.startOffset() - streamBytes() : 0;
@@ -64,12 +68,14 @@ public record HistoryMarker(
         }));
     }
 
-    /// The import fields that a new marker at `offset` needs to keep the import state unchanged.
+    /// Returns the progress of the import from an external server at replication offset `offset`, so that a new
+    /// master can continue the import.
     Optional<SourceMark> sourceAt(long offset) {
         return source.map(mark -> new SourceMark(mark.stage(), sourcePosition(offset), offset));
     }
 
-    /// The size of this marker's `PUBLISH` command in the stream. It is all ASCII, so characters equal bytes.
+    /// The size in bytes of the `PUBLISH` command that carries this entry in the replication stream. The text is
+    /// ASCII, so each character is one byte.
     int streamBytes() {
         return "*3\r\n".length() + bulkBytes("PUBLISH") + bulkBytes(CHANNEL) + bulkBytes(render());
     }
@@ -78,7 +84,7 @@ public record HistoryMarker(
         return ("$" + text.length() + "\r\n\r\n").length() + text.length();
     }
 
-    /// Formats the marker as the text line stored in the replication stream and the RDB.
+    /// Serializes this object as one line of text, the form used in the replication stream and in RDB files.
     public String render() {
         return setId + " " + epoch + " " + String.join(",", voters) + " " + writeQuorum + " " + rootEpoch
                 + source.map(mark -> " " + mark.render()).orElse("");

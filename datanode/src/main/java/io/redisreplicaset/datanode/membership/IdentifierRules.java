@@ -1,25 +1,25 @@
 package io.redisreplicaset.datanode.membership;
 
-/// Validates set IDs, node IDs, names, coordinator names and epochs in one place, so that commands, `node.meta` and
-/// epoch markers reject the same values with the same messages.
+/// Validates IDs, names and epoch numbers. Sharing these rules ensures that an invalid value gets the same error
+/// whether it comes from a command, `node.meta` or the replication stream.
 public final class IdentifierRules {
     public static final int MAX_SET_ID_LENGTH = 64;
     public static final int MAX_NAME_LENGTH = 253;
     public static final int MAX_COORDINATOR_LENGTH = 128;
     public static final int NODE_ID_LENGTH = 40;
 
-    /// The maximum number of voting nodes. More would slow every write and enlarge epoch markers and status replies.
+    /// The maximum number of voting nodes. More would slow every write, and enlarge the messages that list all voters.
     public static final int MAX_VOTERS = 31;
 
-    /// The maximum number of heartbeat peers. It exceeds the voter limit because peers include joining and leaving
-    /// nodes.
+    /// The maximum number of nodes that this node exchanges heartbeats with. It exceeds `MAX_VOTERS` because nodes
+    /// that are joining or leaving get heartbeats too.
     public static final int MAX_PEERS = 63;
 
-    /// The largest accepted jump above the highest epoch that a node knows.
+    /// The largest increase of the epoch (election term) that a node accepts at once. Epochs never decrease, so a
+    /// bogus one near `Long.MAX_VALUE` would make further elections impossible.
     ///
-    /// Epochs only grow, so one near `Long.MAX_VALUE` would end all elections. An absent node misses one epoch per
-    /// election: at ten elections per second, it takes three years to exceed this step. Exhausting the range in
-    /// allowed steps takes nine billion of them, each with a disk write.
+    /// Real jumps are far smaller: a node would have to miss ten elections per second for three years. Reaching
+    /// `Long.MAX_VALUE` within this limit takes nine billion jumps, each with a disk write.
     public static final long MAX_EPOCH_STEP = 1_000_000_000;
 
     private IdentifierRules() {}
@@ -61,7 +61,8 @@ public final class IdentifierRules {
         return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
     }
 
-    /// Whether the epoch is too far ahead to result from real elections: see [#MAX_EPOCH_STEP].
+    /// Whether `epoch` exceeds this node's highest known election term by more than real elections could explain.
+    /// See [#MAX_EPOCH_STEP].
     static boolean isTooFarAhead(long epoch, long promisedEpoch) {
         return epoch - promisedEpoch > MAX_EPOCH_STEP;
     }

@@ -1,18 +1,19 @@
 package io.redisreplicaset.datanode.membership;
 
-/// Tracks whether this node is intact: able to prove that it holds every write that it acked and that may be committed.
+/// Tracks whether this node is *intact*: it can prove that it still holds every possibly committed write that it
+/// acknowledged. Only the votes of intact nodes count in elections.
 ///
-/// A node that lost recent writes in a crash is not intact, and its promise does not count in elections. Its acks were
-/// for epochs up to its promised epoch, which is on disk. So either of these makes it intact again:
+/// A crash may lose recent writes. Those belong to the epoch (election term) saved on disk, or to an earlier one. So
+/// the node is intact again in either of these cases:
 ///
-/// - it has applied the marker of a *later* epoch: the election ensures that all committed writes precede that marker;
-/// - in an epoch not below that promise, it has reached an offset that the epoch's master reported *after* this process
-///   started: a master is never behind an ack.
+/// - It has replicated up to the start of a *later* epoch. Elections ensure that all committed writes come before that
+///   point.
+/// - It has reached an offset that the master reported *after* this process started, in the saved epoch or a later one.
+///   A master holds everything that its replicas have acknowledged.
 ///
-/// A node that discards its data while running is treated as if it had restarted then.
+/// Discarding the data while running counts as a restart.
 ///
-/// A completed sync is not enough: in a chain, or while changing from a star to a chain, the upstream may hold less
-/// than this node had acked to another node.
+/// Completing a sync is not enough, because the node may have synced from a replica that lacks some of those writes.
 final class Intactness {
     private final long promisedEpochAtBoot;
     private final long sinceNanos;
@@ -20,7 +21,7 @@ final class Intactness {
     private long masterEpoch;
     private long masterOffset;
 
-    /// @param sinceNanos replies to heartbeats sent before this time are ignored
+    /// @param sinceNanos when this node lost its data; master offsets from earlier heartbeats are outdated and ignored
     Intactness(boolean isIntactAtBoot, long promisedEpochAtBoot, long sinceNanos) {
         this.isIntact = isIntactAtBoot;
         this.sinceNanos = sinceNanos;
@@ -31,12 +32,13 @@ final class Intactness {
         return isIntact;
     }
 
-    /// Marks a promoted node intact: its election proved that it holds all committed writes.
+    /// Called when this node becomes master. Winning the election proves that it holds all committed writes.
     void promoted() {
         isIntact = true;
     }
 
-    /// Records the offset that the master of `epoch` reported in reply to a heartbeat sent at `askedAtNanos`.
+    /// Records the master's replication offset from a heartbeat reply. A node that may have lost writes has
+    /// recovered them once it reaches this offset.
     void onMasterOffset(long epoch, long offset, long askedAtNanos) {
         boolean isNewer = epoch >= promisedEpochAtBoot && epoch > masterEpoch;
         if (!isIntact && isNewer && askedAtNanos >= sinceNanos) {
@@ -45,8 +47,8 @@ final class Intactness {
         }
     }
 
-    /// Records the node's replication position. Returns true if this is the first position to prove that the node
-    /// again holds every write that it acknowledged.
+    /// Checks whether the node, now at this epoch and offset, has recovered all acknowledged writes that it may
+    /// have lost. Returns true only once, at the moment of recovery.
     boolean reached(long historyEpoch, long offset) {
         if (isIntact || historyEpoch == 0) {
             return false;

@@ -1,18 +1,18 @@
 package io.redisreplicaset.datanode.membership;
 
-/// How long commands wait, unexecuted, after a master's isolation lease has expired, before they are refused.
+/// The grace period after a master loses contact with the majority of nodes. During it, client commands wait without
+/// running. After it, they are rejected.
 ///
-/// The lease also expires when a peer or this process is merely slow, and most client libraries do not retry an error
-/// reply. The grace period starts when the master notices the expiry, so that a process that was paused can exchange
-/// heartbeats first. It never extends the lease: nothing is executed meanwhile.
+/// Waiting helps because a node may just be slow, and most client libraries do not retry after an error. The period
+/// starts only when the master notices the lost contact, so a process that was paused has time to exchange heartbeats.
 final class IsolationGrace {
     private static final long MAX_GRACE_NANOS = 2_000_000_000L;
 
     private final long isolationTimeoutNanos;
     private long promotedAtNanos;
 
-    /// When the grace period ends. [WriteGate#FOREVER] while the master's lease is valid, or until its expiry is
-    /// noticed.
+    /// When a master that cannot reach a majority starts to reject commands instead of delaying them.
+    /// [WriteGate#FOREVER] until the master notices such a loss of contact.
     private long endNanos = WriteGate.FOREVER;
 
     IsolationGrace(long isolationTimeoutNanos) {
@@ -24,14 +24,15 @@ final class IsolationGrace {
         endNanos = WriteGate.FOREVER;
     }
 
-    /// Starts the grace period if the lease has expired, and cancels it if the lease is valid.
+    /// Starts the grace period when the master has lost contact with the majority of nodes, and cancels it when
+    /// contact returns.
     void observe(long leaseEndNanos, boolean isMarkerCommitted, long nowNanos) {
         if (nowNanos < leaseEndNanos) {
             endNanos = WriteGate.FOREVER;
         } else if (!hasStarted()) {
             endNanos = nowNanos + Math.min(isolationTimeoutNanos, MAX_GRACE_NANOS);
-            // A new master waits longer for its first quorum. Heartbeats sent before its promotion do not count,
-            // because they do not show that the voters have found this master.
+            // Give a newly promoted master more time to reach a majority. Ignore heartbeats from before the promotion,
+            // because they do not show that the other nodes have found the new master.
             boolean hadQuorum = isMarkerCommitted && leaseEndNanos >= promotedAtNanos + isolationTimeoutNanos;
             if (!hadQuorum) {
                 endNanos = Math.max(endNanos, promotedAtNanos + MembershipConfig.FIRST_QUORUM_NANOS);
@@ -39,7 +40,8 @@ final class IsolationGrace {
         }
     }
 
-    /// The main thread could not exchange heartbeats for `nanos`, so a running grace period lasts that much longer.
+    /// Extends a running grace period by `nanos`, the time for which the main thread was too busy to exchange
+    /// heartbeats.
     void extend(long nanos, long nowNanos) {
         if (hasStarted() && !isOver(nowNanos - nanos)) {
             endNanos += nanos;

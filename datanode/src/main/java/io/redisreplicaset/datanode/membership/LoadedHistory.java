@@ -3,11 +3,11 @@ package io.redisreplicaset.datanode.membership;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 
-/// The replication position that a node loaded from its data directory at startup.
+/// The replication position that a node loaded from disk at startup.
 ///
-/// @param marker the last epoch marker; empty if there is no data or it is not from a replica set
-/// @param everyAckWasOnDisk true if the data came from an AOF that was written before each ack and was read to its end
-///     without corruption
+/// @param marker identifies the data's epoch (election term); empty if there is no data or it is not from a replica set
+/// @param everyAckWasOnDisk true if the data came from a complete, undamaged AOF that stored each write before it was
+///     acknowledged
 public record LoadedHistory(
         Optional<HistoryMarker> marker, Optional<ReplicationId> replicationId, long offset, boolean everyAckWasOnDisk) {
     public LoadedHistory {

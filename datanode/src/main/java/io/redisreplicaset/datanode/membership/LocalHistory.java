@@ -4,7 +4,8 @@ import io.redisreplicaset.datanode.membership.Effect.Notify;
 import java.util.List;
 import java.util.Optional;
 
-/// The epoch and offset of this node's data, and whether it still includes every write that the node acknowledged.
+/// Tracks how up to date this node's data is: its epoch (election term) and replication offset. Also tracks whether the
+/// node may have lost writes that it acknowledged.
 final class LocalHistory {
     private Optional<HistoryMarker> marker;
     private long offset;
@@ -12,7 +13,7 @@ final class LocalHistory {
     private boolean isLost;
     private boolean wasIntactBeforeRefusal;
 
-    // The epoch and offset that this process knows to be fsynced.
+    // The epoch (election term) of the latest data that this process knows to be fsynced.
     private long storedEpoch;
     private long storedOffset;
 
@@ -26,7 +27,7 @@ final class LocalHistory {
         return marker;
     }
 
-    /// The epoch of the last marker applied; 0 for none.
+    /// The epoch (election term) of the master that wrote this node's latest data; 0 for none.
     long epoch() {
         return marker.map(HistoryMarker::epoch).orElse(0L);
     }
@@ -60,7 +61,7 @@ final class LocalHistory {
         storedOffset = endOffset;
     }
 
-    /// The fsynced offset in the current epoch; 0 if not even the epoch's marker is on disk.
+    /// The replication offset up to which the data is fsynced; 0 if nothing from the current epoch is on disk yet.
     long storedOffset() {
         return storedEpoch == epoch() ? storedOffset : 0;
     }
@@ -70,10 +71,10 @@ final class LocalHistory {
         isLost = false;
     }
 
-    /// Resets the epoch and offset, because the data no longer matches them.
+    /// Forgets this node's replication position, after its data was dropped or became inconsistent.
     ///
-    /// @param promisedEpoch the highest epoch in which the node may have acked writes
-    /// @return whether there was a position to reset
+    /// @param promisedEpoch the highest epoch (election term) in which the node may have acknowledged writes
+    /// @return whether there was a position to forget
     boolean discard(long promisedEpoch, long nowNanos) {
         if (marker.isEmpty() && offset == 0) {
             return false;
@@ -82,14 +83,14 @@ final class LocalHistory {
         offset = 0;
         intactness = new Intactness(false, promisedEpoch, nowNanos);
         isLost = true;
-        // Reset the fsynced position: the coming full sync may end at a lower offset than the AOF that it replaces.
+        // Forget how much was fsynced. A full sync will replace the AOF, and the new data may end at a lower offset.
         stored(0, 0);
         wasIntactBeforeRefusal = false;
         return true;
     }
 
-    /// Records that a replicated command failed without changing data. The epoch and offset stay valid, but the
-    /// node does not count in elections until it gets past that command.
+    /// Records that a command from the master failed here without changing data. The replication position stays
+    /// valid, but this node's vote does not count in elections until it has caught up.
     void markCommandRefused(long promisedEpoch, long nowNanos) {
         wasIntactBeforeRefusal = holdsAllThatWasAcked();
         intactness = new Intactness(false, promisedEpoch, nowNanos);
@@ -99,7 +100,8 @@ final class LocalHistory {
         return isIntact() || wasIntactBeforeRefusal;
     }
 
-    /// Whether the replication position was discarded and not yet replaced, so the data need not be preserved.
+    /// Whether the data has no valid replication position, for example after it was dropped for a full sync. Such
+    /// data need not be saved.
     boolean isLost() {
         return isLost;
     }
@@ -110,7 +112,9 @@ final class LocalHistory {
         intactness.promoted();
     }
 
-    /// @throws IllegalArgumentException if the marker's epoch is lower than the data's
+    /// Checks that the replication stream does not go back to an earlier epoch (election term).
+    ///
+    /// @throws IllegalArgumentException if `next` has a lower epoch than this node's data
     void requireContinuedBy(HistoryMarker next, long atOffset) {
         if (next.epoch() < epoch()) {
             throw new IllegalArgumentException("marker at offset " + atOffset + ": expected an epoch of at least "
@@ -118,7 +122,9 @@ final class LocalHistory {
         }
     }
 
-    /// @throws IllegalArgumentException if the marker's epoch is lower than the data's
+    /// Records that this node has applied the replication stream entry that announces an epoch (election term).
+    ///
+    /// @throws IllegalArgumentException if that epoch is lower than the epoch of this node's data
     void applyMarker(HistoryMarker applied, long endOffset) {
         requireContinuedBy(applied, endOffset);
         marker = Optional.of(applied);
@@ -134,8 +140,8 @@ final class LocalHistory {
         intactness.onMasterOffset(masterEpoch, masterOffset, askedAtNanos);
     }
 
-    /// Notifies `REPLICASET WATCH` clients if the current offset has just proved that this node holds all writes it
-    /// acked.
+    /// Checks whether this node has just recovered all acknowledged writes that it may have lost. If so, notifies
+    /// `REPLICASET WATCH` clients.
     List<Effect> checkIntact() {
         return intactness.reached(epoch(), offset) ? List.of(new Notify(StatusEvent.INTACT)) : List.of();
     }

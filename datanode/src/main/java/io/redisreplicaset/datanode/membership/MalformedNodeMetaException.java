@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.membership;
 
-/// `node.meta` is corrupt. The node must not start, because it cannot know which epoch it promised.
+/// Thrown if the `node.meta` file is corrupt. The node must not start, because it no longer knows how it voted in
+/// elections.
 public final class MalformedNodeMetaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

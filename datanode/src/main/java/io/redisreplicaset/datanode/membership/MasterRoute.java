@@ -9,9 +9,10 @@ public sealed interface MasterRoute {
     /// This node is the master.
     record Here() implements MasterRoute {}
 
-    /// Another node is believed to be the master. It must confirm that before any client data is forwarded.
+    /// The master is believed to be at `host:port`. That node must confirm its role before client commands are
+    /// forwarded to it.
     ///
-    /// @param epoch the lowest epoch that the master must have
+    /// @param epoch the node is accepted only as master of this election term or a later one
     record There(long epoch, String host, int port) implements MasterRoute {}
 
     /// No master is known: an election is in progress, or this node has just started.
@@ -27,11 +28,12 @@ public sealed interface MasterRoute {
         };
     }
 
-    /// Computes the route on a node that is not the master.
+    /// Finds the master to forward clients to, when this node is not the master itself.
     ///
-    /// @param newestEpoch the highest epoch that this node has promised or followed; masters of lower epochs are
-    ///     stale
-    /// @param upstream this node's upstream; in a chain it may be a replica, which then rejects the client
+    /// @param newestEpoch the latest election term that this node has taken part in; masters of earlier terms are
+    ///     ignored
+    /// @param upstream the node that this one replicates from; if that is a replica too, it will reject forwarded
+    ///     clients
     static MasterRoute fromElsewhere(long newestEpoch, Optional<Upstream> upstream, List<PeerStatus> peers) {
         Optional<There> fromHeartbeats = peers.stream()
                 .filter(peer -> peer.connected() && peer.role().equals(Role.MASTER.word()))
@@ -39,7 +41,8 @@ public sealed interface MasterRoute {
                 .max(Comparator.comparingLong(PeerStatus::epoch))
                 .map(peer -> new There(
                         peer.epoch(), peer.address().host(), peer.address().port()));
-        // Heartbeats lag, so prefer an upstream assigned in a later epoch than any master that they show.
+        // Heartbeats may still show the previous master. If this node was told to replicate from a node in a later
+        // epoch, route to that node instead.
         Optional<There> assigned = upstream.filter(known -> known.epoch() >= newestEpoch)
                 .filter(known -> fromHeartbeats
                         .filter(master -> master.epoch() >= known.epoch())

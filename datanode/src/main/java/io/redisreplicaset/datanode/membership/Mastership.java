@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A master's handling of ordinary clients: which commands run, which block, and which replies may be sent.
+/// Decides, on a master, which client commands run or wait, and when their replies may be sent.
 ///
 /// [WriteGate] decides whether a write runs; [QuorumGate] decides when its reply is sent.
 final class Mastership {
@@ -25,9 +25,9 @@ final class Mastership {
     /// The progress of a switchover away from this master.
     private enum HandOver {
         NONE,
-        /// The master has stepped down for a FENCE, and its clients are blocked until the new epoch is on disk.
+        /// The master has stepped down and is saving its election vote to disk. Its clients wait until that is done.
         PROMISING,
-        /// The clients have been handed over to the next master.
+        /// This node's client connections have been forwarded to the new master.
         DONE
     }
 
@@ -41,14 +41,15 @@ final class Mastership {
     private long epoch;
     private long committedEpoch;
 
-    /// When the main thread last returned from a long command that began while the master's write lease was valid.
+    /// When the last long-running command ended. Only commands that started while this master was in contact with a
+    /// majority count.
     private long returnedAtNanos = WriteGate.CLOSED;
     private HandOver handOver = HandOver.NONE;
 
-    /// The error for writes while an import makes the replica set read-only; otherwise empty.
+    /// The error reply for writes while a data import keeps this master read-only. Empty at all other times.
     private Optional<String> readOnly = Optional.empty();
 
-    /// The `writesOpen` value last sent to watchers.
+    /// Whether `REPLICASET WATCH` clients were last told that this node accepts writes.
     private boolean reportedWritesOpen;
 
     Mastership(MembershipConfig config) {
@@ -59,7 +60,8 @@ final class Mastership {
         closesWhenIsolated = config.closesWritesWhenIsolated();
     }
 
-    /// Begins an epoch as master. Blocked clients resume, and writes open once the marker is in the replication stream.
+    /// Takes up the master role and resumes blocked clients. Writes are accepted once `marker`, the entry that
+    /// announces the new master, is in the replication stream.
     List<Effect> begin(HistoryMarker marker, String self) {
         boolean hasParked = writes.parking() != Parking.NOTHING;
         isMaster = true;
@@ -75,12 +77,13 @@ final class Mastership {
         return hasParked ? List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED)) : List.of();
     }
 
-    /// Makes the master read-only or writable according to the marker's import stage.
+    /// Makes this master read-only or writable, as required by the current stage of a data import.
     void applySourceStage(HistoryMarker marker) {
         readOnly = marker.source().flatMap(mark -> mark.stage().refusal());
     }
 
-    /// Steps down as master. Clients are blocked briefly rather than disconnected, in case this node is promoted again.
+    /// Steps down as master. Clients are kept waiting briefly instead of being disconnected, because the election
+    /// may choose this node again.
     List<Effect> depose(long nowNanos) {
         isMaster = false;
         handOver = isPaused() ? HandOver.PROMISING : HandOver.NONE;
@@ -90,7 +93,8 @@ final class Mastership {
         return List.of(new Log(ClientStatusMessage.CLIENTS_WAIT));
     }
 
-    /// Resumes as master of the same epoch after an abandoned fence.
+    /// Makes this node the master again after the election for which it stepped down was cancelled. The epoch does
+    /// not change.
     List<Effect> resume(long nowNanos) {
         boolean hasParked = writes.parking() != Parking.NOTHING;
         isMaster = true;
@@ -104,9 +108,10 @@ final class Mastership {
         return effects;
     }
 
-    /// In a switchover, hands clients over to the next master once the new epoch is on disk. Writes were paused, so
-    /// that node has all data, and new connections are routed to it even while it is being promoted. Clients that
-    /// reconnect to this node block.
+    /// Forwards client connections to the next master during a switchover. Called once this node's vote is on disk.
+    ///
+    /// The next master's promotion need not be complete: it has all data, because writes were paused, and new
+    /// connections are already routed to it. Clients that reconnect to this node are kept waiting.
     List<Effect> handOver() {
         if (handOver != HandOver.PROMISING) {
             return List.of();
@@ -115,16 +120,16 @@ final class Mastership {
         return List.of(new HandOffClients(READONLY));
     }
 
-    /// Ends the master role on becoming a replica. After a handover, remaining clients are not disconnected again: they
-    /// connected when this node was no longer master.
+    /// Gives up this master's clients when it becomes a replica. If a switchover has already moved them to the new
+    /// master, nothing is disconnected: any current clients connected after this node stepped down.
     List<Effect> demote() {
         boolean haveGone = handOver == HandOver.DONE;
         List<Effect> ended = endWait();
         return haveGone ? List.of(new Log(ClientStatusMessage.CLIENTS_RESUMED)) : ended;
     }
 
-    /// Ends the wait of a former master's blocked clients by disconnecting them. In a switchover they are handed to
-    /// the next master instead, even if the new epoch is not on disk yet.
+    /// Disconnects the clients that have been waiting since this master stepped down. In a planned switchover,
+    /// forwards them to the next master instead, without waiting for this node's vote to reach the disk.
     private List<Effect> endWait() {
         boolean isPlanned = handOver == HandOver.PROMISING;
         List<Effect> dropped = dropClients();
@@ -160,14 +165,16 @@ final class Mastership {
         return writes.parking() == Parking.WRITES;
     }
 
-    /// Renews the lease: a majority of the voters answered heartbeats sent at or after `majorityContactNanos`.
+    /// Extends the time for which this master may accept writes, after a majority has answered its heartbeats.
+    /// `majorityContactNanos` is when those heartbeats were sent.
     void renewLease(int voters, long majorityContactNanos) {
         writes.renewLease(voters, majorityContactNanos);
     }
 
     List<Effect> markerAppended(long endOffset, long nowNanos) {
         if (quorum.markerIsAppended()) {
-            // A further marker in the same epoch only updates the import state, so the commit offset stays valid.
+            // This entry only records the progress of a data import and starts no new epoch, so treat it like any other
+            // write.
             quorum.appended(endOffset);
         } else {
             quorum.markerAppended(endOffset);
@@ -186,7 +193,8 @@ final class Mastership {
         return quorum.acked(nodeId, ackEpoch, ackedOffset) ? notifyIfMarkerCommitted() : List.of();
     }
 
-    /// Records that this node has fsynced epoch `storedEpoch` up to `offset`.
+    /// Records that the master's own data is fsynced up to replication offset `offset`. Calls for other epochs are
+    /// ignored.
     List<Effect> stored(long storedEpoch, long offset) {
         if (!waitsForDisk || storedEpoch != epoch) {
             return List.of();
@@ -195,7 +203,8 @@ final class Mastership {
         return notifyIfMarkerCommitted();
     }
 
-    /// Notifies `REPLICASET WATCH` clients, once per epoch, that a write quorum holds the epoch's first stream entry.
+    /// Notifies `REPLICASET WATCH` clients when a quorum first acknowledges this master's replication stream. This
+    /// happens once per promotion.
     private List<Effect> notifyIfMarkerCommitted() {
         if (committedEpoch == epoch || !quorum.markerIsCommitted()) {
             return List.of();
@@ -221,7 +230,8 @@ final class Mastership {
         return readOnly.isEmpty() ? new WriteVerdict.Execute() : new WriteVerdict.Refuse(readOnly.get());
     }
 
-    /// Decides whether a read runs, blocks or is rejected on a master or a fenced former master.
+    /// Decides whether a read runs, waits or is rejected. Applies to a master, and to one that has stepped down and
+    /// has no new role yet.
     WriteVerdict readVerdict(long nowNanos) {
         if (readsAreParked()) {
             return new WriteVerdict.Park();
@@ -236,8 +246,8 @@ final class Mastership {
         return grace.isOver(nowNanos) ? new WriteVerdict.Refuse(error) : new WriteVerdict.Park();
     }
 
-    /// Records that the main thread was busy for `nanos` and sent no heartbeats. The master's write lease is not
-    /// extended: commands wait until heartbeats renew it.
+    /// Records that the main thread was too busy to send heartbeats for `nanos`. If contact with the majority timed
+    /// out meanwhile, commands wait until a majority answers again.
     void wasAbsent(long nanos, long nowNanos) {
         if (nowNanos - nanos < writes.isolationDeadlineNanos()) {
             returnedAtNanos = nowNanos;
@@ -246,13 +256,14 @@ final class Mastership {
         checkLease(nowNanos);
     }
 
-    /// Whether the master's write lease has expired, and writes are blocked, not yet rejected, until heartbeats
-    /// renew it.
+    /// Whether this master has recently lost contact with the majority of nodes. For a short grace period, writes
+    /// then wait instead of failing.
     boolean awaitsLease(long nowNanos) {
         return isMaster && isIsolated(nowNanos) && !grace.isOver(nowNanos);
     }
 
-    /// Whether the lease ran out during a long command, and nothing shows yet that this master is isolated.
+    /// Whether contact with the majority timed out during a long command, which delayed the heartbeats. The other
+    /// nodes may well still be reachable.
     private boolean awaitsLeaseAfterLongCommand(long nowNanos) {
         return awaitsLease(nowNanos)
                 && grace.hasStarted()
@@ -260,17 +271,19 @@ final class Mastership {
                 && writes.isolationDeadlineNanos() <= returnedAtNanos;
     }
 
-    /// Whether nothing but the pause of a switchover keeps writes closed.
+    /// Whether writes are paused for a switchover, and would be accepted otherwise.
     boolean isOnlyPaused(long nowNanos) {
         return isMaster && isPaused() && readOnly.isEmpty() && nowNanos < writes.isolationDeadlineNanos();
     }
 
-    /// The `writesOpen` status field: true if writes run now, or only wait for heartbeats that a long command delayed.
+    /// Whether this master reports itself as writable in the `writesOpen` status field. It still does while writes
+    /// briefly wait for heartbeats that a long command delayed.
     boolean acceptsWrites(long nowNanos) {
         return nowNanos < writesOpenUntilNanos() || (readOnly.isEmpty() && awaitsLeaseAfterLongCommand(nowNanos));
     }
 
-    /// Whether writes are closed because no majority is reachable. False while writes are paused.
+    /// Whether this master has stopped writes because it cannot reach a majority of nodes. Always false while
+    /// writes are paused for a switchover.
     boolean isIsolated(long nowNanos) {
         return quorum.markerIsAppended() && !isPaused() && nowNanos >= writes.openUntilNanos();
     }
@@ -315,7 +328,7 @@ final class Mastership {
         }
     }
 
-    /// Notifies watchers if writes have opened or closed since the last notification.
+    /// Notifies `REPLICASET WATCH` clients if this node has started or stopped accepting writes.
     List<Effect> notifyIfWritesChanged(long nowNanos) {
         checkLease(nowNanos);
         boolean isOpen = nowNanos < writesOpenUntilNanos();

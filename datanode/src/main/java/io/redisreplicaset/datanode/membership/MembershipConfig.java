@@ -3,13 +3,14 @@ package io.redisreplicaset.datanode.membership;
 import io.redisreplicaset.datanode.membership.Outcome.Refused;
 import java.util.Optional;
 
-/// The configuration of the membership state machine.
+/// A data node's failover and durability settings.
 ///
-/// @param holdsReplies true with durability `quorum` and `quorum-fsync`: an OK waits until the write is committed
-/// @param waitsForDisk true with durability `quorum-fsync`: this node's copy of a write counts once it is fsynced
-/// @param closesWritesWhenIsolated with three or more voters, reject reads and writes if no majority has replied for
-///     `isolationTimeoutNanos`
-/// @param detectionTimeoutNanos how long a peer may be silent before it is suspected
+/// @param holdsReplies whether a write's reply waits until a quorum has the write (durability `quorum` and
+///     `quorum-fsync`)
+/// @param waitsForDisk whether this node fsyncs a write before acknowledging it (durability `quorum-fsync`)
+/// @param closesWritesWhenIsolated whether a master rejects reads and writes after `isolationTimeoutNanos` without a
+///     reply from a majority; needs three or more voters
+/// @param detectionTimeoutNanos how long a peer may be silent before it is reported as down
 public record MembershipConfig(
         String setId,
         String name,
@@ -18,13 +19,14 @@ public record MembershipConfig(
         boolean closesWritesWhenIsolated,
         long isolationTimeoutNanos,
         long detectionTimeoutNanos) {
-    /// Heartbeats go out at least this many times within the detection timeout.
+    /// A peer is sent at least this many heartbeats before its silence counts as a failure.
     public static final int HEARTBEATS_PER_DETECTION_TIMEOUT = 8;
 
-    /// How long a fenced master keeps its clients waiting for a promotion of the same node.
+    /// How long a master that has stepped down keeps its clients waiting, in case it is elected again.
     public static final long PARK_NANOS = 1_000_000_000L;
 
-    /// How long a new master keeps its clients waiting for its first quorum.
+    /// How long a newly promoted master may take to reach a majority of nodes. Until then, client commands wait
+    /// instead of failing.
     public static final long FIRST_QUORUM_NANOS = 10_000_000_000L;
 
     public static final long MAX_PAUSE_MILLIS = 60_000;
@@ -55,14 +57,15 @@ public record MembershipConfig(
         }
     }
 
-    /// How long a heartbeat connection may stay without a reply before it is replaced. A reply that is later than both
-    /// timeouts is of no use, and the lower bound leaves time for a TLS handshake and a login.
+    /// How long to wait for a heartbeat reply before reconnecting. This is the longer of the detection and
+    /// isolation timeouts, since a later reply is useless. It is at least 3 seconds, to allow for a TLS handshake
+    /// and a login.
     public long heartbeatReplyTimeoutNanos() {
         return Math.max(MIN_HEARTBEAT_REPLY_NANOS, Math.max(detectionTimeoutNanos, isolationTimeoutNanos));
     }
 
-    /// The interval between heartbeats. They also renew the master's write lease, so the interval must be well
-    /// below the isolation timeout as well as the detection timeout.
+    /// The interval between heartbeats. It must be well below two timeouts: the one after which a silent peer
+    /// counts as down, and the one after which a master without a majority stops writes.
     public long heartbeatPeriodNanos() {
         long timeoutNanos = closesWritesWhenIsolated
                 ? Math.min(detectionTimeoutNanos, isolationTimeoutNanos)

@@ -3,12 +3,12 @@ package io.redisreplicaset.datanode.membership;
 import java.util.List;
 import java.util.Optional;
 
-/// The membership fields of the node's status map; the component names are the map's keys. The engine adds the rest
-/// (`runId`, `replid`, `linkStatus`, `empty` and so on).
+/// The failover fields of this node's status reply, named as in the reply. Other fields, such as `runId`, `replid`,
+/// `linkStatus` and `empty`, are added by the engine.
 ///
-/// @param promisedEpoch the value on disk, never one that is still being written
-/// @param epoch for a master or fenced former master, the epoch of its promotion; for a replica, that of its link
-/// @param committedEpoch the highest epoch whose marker this master saw committed; 0 for none
+/// @param promisedEpoch the election term of the node's last vote that has reached the disk
+/// @param epoch the term in which this node became master; on a replica, the term of its replication link
+/// @param committedEpoch the latest term in which a quorum acknowledged this node as master; 0 for none
 public record MembershipStatus(
         String setId,
         String nodeId,
@@ -30,7 +30,7 @@ public record MembershipStatus(
         boolean paused,
         boolean shuttingDown,
         List<PeerStatus> peers) {
-    /// Whether this node rejects the epoch as implausibly far ahead.
+    /// Whether the given epoch (election term) is so far above this node's own that it must be bogus.
     public boolean isTooFarAhead(long reportedEpoch) {
         return IdentifierRules.isTooFarAhead(reportedEpoch, promisedEpoch);
     }

@@ -3,24 +3,25 @@ package io.redisreplicaset.datanode.membership;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules writes of `node.meta` and tracks their results. It does no I/O: the caller writes and reports back.
+/// Schedules writes of `node.meta`, the file that holds this node's election state. The caller does the I/O and reports
+/// the result.
 ///
 /// ```
 ///   add --> [ newest version waits ] --take--> write in progress --ended--> on disk; the next may be taken
 ///                        ^                           | failed: retried after one second
 ///                        '---------------------------'
 /// ```
-/// Each version holds the complete state, so only the newest pending one is written. Versions have sequence numbers,
-/// with which callers check whether theirs is on disk.
+/// Each version of the file is complete, so only the newest queued one is written. Versions are numbered, so that a
+/// caller can check whether its change is on disk.
 ///
-/// When idle, the last version is rewritten periodically, to detect a failing disk before an election needs it.
+/// The file is also rewritten periodically, to detect a failing disk before an election.
 public final class MetaQueue {
-    /// The write timeout. Waiting commands then fail, although the write may still complete.
+    /// How long commands wait for a write of `node.meta` before they fail. The write itself may still complete later.
     public static final long WRITE_TIMEOUT_NANOS = 2_000_000_000L;
 
     public static final long RETRY_NANOS = 1_000_000_000L;
 
-    /// The interval between probe writes to a healthy disk.
+    /// How often `node.meta` is rewritten just to check that the disk still works.
     public static final long PROBE_INTERVAL_NANOS = 5_000_000_000L;
 
     private @Nullable NodeMeta newest;
@@ -35,11 +36,11 @@ public final class MetaQueue {
     private long probeAtNanos = Long.MAX_VALUE;
     private String lastError = "";
     private boolean isDiskSuspect;
-    /// Whether the current write started after the last reported disk error, so that its success proves the disk
-    /// healthy.
+    /// Whether the write in progress started after the last disk error. Only such a write can show that the disk
+    /// works again.
     private boolean clearsSuspicion;
 
-    /// Queues a version for writing, unless an equal one is already pending.
+    /// Queues new contents for the `node.meta` file, unless the same contents are already queued.
     public void add(NodeMeta meta) {
         boolean isQueued = meta.equals(newest) && newestNumber > Math.max(writtenNumber, refusedNumber);
         if (!isQueued) {
@@ -48,15 +49,16 @@ public final class MetaQueue {
         }
     }
 
-    /// Marks the disk as possibly failing after a write to another file failed. A test write of `node.meta` is due
-    /// at once, and `canPromise` is false until it succeeds.
+    /// Called when a write to some other file has failed. Schedules an immediate write of `node.meta` to test the
+    /// disk. Until that succeeds, this node reports that it cannot vote in elections.
     public void suspectDisk() {
         isDiskSuspect = true;
         clearsSuspicion = false;
         probeAtNanos = Long.MIN_VALUE;
     }
 
-    /// Returns the version to write now; report the result to [#ended]. Empty if a write is in progress or none is due.
+    /// Returns the contents to write to `node.meta` now, or empty if no write is due or one is in progress. The
+    /// caller reports the write's result to [#ended].
     public Optional<NodeMeta> take(long nowNanos) {
         boolean isDue = newestNumber > writtenNumber
                 ? newestNumber > refusedNumber || nowNanos >= retryAtNanos
@@ -71,10 +73,10 @@ public final class MetaQueue {
         return Optional.ofNullable(newest);
     }
 
-    /// Records the result of the current write.
+    /// Records the result of a write of `node.meta`.
     ///
     /// @param refusal the disk error; empty on success
-    /// @return whether the write made a newer version durable
+    /// @return true if new contents were saved; false after a failure or a rewrite of the same contents
     public boolean ended(String refusal, long nowNanos) {
         isWriting = false;
         lastError = refusal;
@@ -91,7 +93,8 @@ public final class MetaQueue {
         return isNewer;
     }
 
-    /// Records a synchronous write that bypassed the queue at shutdown, and stops the probe writes.
+    /// Records that `node.meta` was written directly at shutdown, bypassing this queue. Stops the periodic writes
+    /// that test the disk.
     public void writtenDirectly(NodeMeta meta) {
         newest = meta;
         newestNumber++;
@@ -120,7 +123,7 @@ public final class MetaQueue {
         return dueNanos <= nowNanos ? 0 : dueNanos - nowNanos;
     }
 
-    /// The sequence number of the last version added.
+    /// The sequence number of the most recently queued `node.meta` update.
     public long newestNumber() {
         return newestNumber;
     }
@@ -129,12 +132,13 @@ public final class MetaQueue {
         return number <= writtenNumber;
     }
 
-    /// Whether writing this version failed or timed out. It may still reach the disk later.
+    /// Whether the `node.meta` update with this sequence number failed or timed out. It may still reach the disk later.
     public boolean isRefused(long number) {
         return !isOnDisk(number) && number <= refusedNumber;
     }
 
-    /// Whether the newest version is pending: not yet written, failed or timed out.
+    /// Whether the latest `node.meta` update is still waiting for its result. False once it has succeeded, failed
+    /// or timed out.
     public boolean isPending() {
         return !isOnDisk(newestNumber) && !isRefused(newestNumber);
     }

@@ -11,10 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A data node's failover state machine: its promised epoch, its role, and whether a client's write may run.
+/// A data node's failover state machine. It tracks the node's role and election votes, and decides whether client
+/// writes may run. See `package-info` for the states.
 ///
-/// Mutable, and main thread only. It does no I/O and reads no clock; `nowNanos` is monotonic time since process start.
-/// Commands return [Effect]s, which the caller executes in order before replying. See `package-info` for the states.
+/// It does no I/O. Instead, methods return actions ([Effect]), which the caller executes in order before replying. It
+/// reads no clock either: `nowNanos` is monotonic time since process start. Mutable, and main thread only.
 public final class NodeMembership {
     private static final WriteVerdict EXECUTE = new WriteVerdict.Execute();
 
@@ -24,7 +25,8 @@ public final class NodeMembership {
     private final SourceSide source;
     private boolean shuttingDown;
 
-    /// A newly started state machine, and the effects to execute before the node serves any request.
+    /// The result of startup: the failover state machine, and the actions that the caller must execute before
+    /// serving requests.
     public record Boot(NodeMembership membership, List<Effect> effects) {
         public Boot {
             effects = List.copyOf(effects);
@@ -38,10 +40,11 @@ public final class NodeMembership {
         source = new SourceSide(node);
     }
 
-    /// Starts a node with writes closed, whatever its previous role. A replica reconnects to its last upstream.
+    /// Creates the failover state at startup. The node accepts no writes yet, even if it was the master before. A
+    /// replica reconnects to the node that it last replicated from.
     ///
-    /// @param metaOnDisk empty if the disk is new
-    /// @param freshNodeId used if the disk is new
+    /// @param metaOnDisk the contents of `node.meta`; empty if the disk is new
+    /// @param freshNodeId the node ID to use if the disk is new
     /// @throws IllegalArgumentException if the data directory belongs to another replica set
     public static Boot boot(
             MembershipConfig config, Optional<NodeMeta> metaOnDisk, String freshNodeId, LoadedHistory loaded) {
@@ -49,13 +52,13 @@ public final class NodeMembership {
         config.requireOwn(onDisk.setId(), "node.meta");
         loaded.marker().ifPresent(marker -> config.requireOwn(marker.setId(), "the data"));
         boolean isNewDisk = metaOnDisk.isEmpty();
-        // Decide whether the loaded data has every acked write. The position saved at a clean shutdown takes
-        // precedence: an AOF that ends elsewhere has been replaced.
+        // Check whether the loaded data has every write that this node acknowledged. After a clean shutdown, the data
+        // must end exactly at the offset saved then. Any other offset means that the files were replaced.
         boolean holdsAll = onDisk.cleanShutdown().map(loaded::isExactly).orElse(loaded.everyAckWasOnDisk());
         NodeState node = new NodeState(config, onDisk, loaded, isNewDisk || holdsAll);
         List<Effect> effects = new ArrayList<>();
-        // Erase the clean-shutdown position from `node.meta` before acking new writes. After a crash it would wrongly
-        // prove that no acked write was lost.
+        // Clear the clean-shutdown entry in `node.meta` before acknowledging new writes. Otherwise a later crash could
+        // look like a clean shutdown, and lost writes would go unnoticed.
         effects.add(node.promises.write());
         Optional<Upstream> lastUpstream =
                 node.promises.meta().upstream().filter(upstream -> upstream.epoch() == node.promises.promisedEpoch());
@@ -71,19 +74,21 @@ public final class NodeMembership {
         return commands;
     }
 
-    /// The operations of a node that has an upstream.
+    /// The part of the failover state machine that applies while this node is a replica.
     public ReplicaSide replica() {
         return replica;
     }
 
-    /// The operations for importing from an external server, or being imported by another replica set.
+    /// The part of the state machine that handles data migration: from an external Redis server to this replica
+    /// set, or from this replica set to another.
     public SourceSide source() {
         return source;
     }
 
     // ------------------------------------------------------------------ heartbeats
 
-    /// Handles a peer's `REPLICASET HEARTBEAT`. Execute the effects, then reply with [#heartbeatAnswer()].
+    /// Handles a peer's `REPLICASET HEARTBEAT`. The caller must execute the returned actions, then reply with
+    /// [#heartbeatAnswer()].
     public Outcome heartbeat(String setId, long peersPromisedEpoch, long nowNanos) {
         return node.config
                 .refusalOf(setId)
@@ -136,9 +141,11 @@ public final class NodeMembership {
 
     // ------------------------------------------------------------------ long commands
 
-    /// Records that the main thread was busy for `absentNanos` and exchanged no heartbeats. Up to 1/4 of the detection
-    /// timeout still counts as peer silence, so that a node running back-to-back long commands can detect a
-    /// failure.
+    /// Records that the main thread was too busy to exchange heartbeats for `absentNanos`, so that peers are not
+    /// blamed for the silence.
+    ///
+    /// A part of that time, up to 1/4 of the failure detection timeout, still counts. Otherwise a node that runs
+    /// one long command after another would never detect a dead peer.
     public void wasAbsent(long absentNanos, long nowNanos) {
         long excusedNanos = absentNanos - node.config.detectionTimeoutNanos() / 4;
         if (excusedNanos > 0) {
@@ -147,35 +154,37 @@ public final class NodeMembership {
         }
     }
 
-    /// Whether this master's lease has run out, and writes still wait for its renewal.
+    /// Whether this master has recently lost contact with the majority of nodes. For a short grace period, writes
+    /// then wait instead of failing.
     public boolean awaitsLease(long nowNanos) {
         return node.mastership.awaitsLease(nowNanos);
     }
 
-    /// Whether nothing but the pause of a switchover keeps writes closed.
+    /// Whether writes are paused for a switchover, and would be accepted otherwise.
     public boolean isOnlyPaused(long nowNanos) {
         return node.mastership.isOnlyPaused(nowNanos);
     }
 
-    /// Whether this data node was deposed, or has promised an epoch in which it has no role yet.
+    /// Whether this node is waiting for a new role, after stepping down as master or voting in an election.
     public boolean isFenced() {
         return node.role() == Role.FENCED || (node.isReplica() && node.promises.promisedEpoch() > node.epoch());
     }
 
-    /// Whether this deposed master has a successor.
+    /// Whether this node has stepped down as master and has since heard from a newer master.
     public boolean isReplaced(long nowNanos) {
         return node.role() == Role.FENCED && heardMaster(nowNanos).epoch() > node.epoch();
     }
 
-    /// Steps down as master without promising a new epoch, if another voter could take over.
+    /// Steps down as master voluntarily, without casting a vote. Does nothing if this is the only voting node,
+    /// since no other could take over.
     public List<Effect> resign(long nowNanos) {
         return node.isMaster() && node.history.voters().size() > 1 ? depose(nowNanos) : List.of();
     }
 
     // ------------------------------------------------------------------ clients
 
-    /// The time until which writes may run. The hot path needs only this comparison, and calls [#writeVerdict] if it
-    /// fails.
+    /// The time until which this node may execute writes. Each write just compares the clock with this value, and
+    /// calls the slower [#writeVerdict] only once it has passed.
     public long writesOpenUntilNanos() {
         return node.mastership.writesOpenUntilNanos();
     }
@@ -190,8 +199,8 @@ public final class NodeMembership {
         return isOrWasMaster() ? node.mastership.readVerdict(nowNanos) : EXECUTE;
     }
 
-    /// Where to route a client that wants the master. An isolated master returns no route: another may have been
-    /// elected, so its data may be stale.
+    /// Returns where to send a client that wants the master. A master that cannot reach a majority does not offer
+    /// itself, because a new master may already have newer data.
     public MasterRoute masterRoute(long nowNanos) {
         if (node.isMaster()) {
             return node.mastership.isIsolated(nowNanos) ? new MasterRoute.Nowhere() : new MasterRoute.Here();
@@ -204,8 +213,9 @@ public final class NodeMembership {
         return node.isReplica() ? node.promises.meta().upstream() : Optional.empty();
     }
 
-    /// `REPLICASET CLIENT`: another node proxies a client that wants the master of `knownEpoch`. Only the master
-    /// accepts, so proxy loops are impossible.
+    /// Handles `REPLICASET CLIENT`, with which another node asks to forward a client's connection to this one. This
+    /// node accepts only if it is the master, in `knownEpoch` or later. So connections are never forwarded in a
+    /// loop.
     public Outcome acceptProxiedClient(String setId, long knownEpoch, long nowNanos) {
         Optional<Refused> refusal = node.config.refusalOf(setId);
         if (refusal.isPresent()) {
@@ -218,28 +228,32 @@ public final class NodeMembership {
                         + ", and the client asks for the master of epoch " + knownEpoch);
     }
 
-    /// Whether reads are blocked because this master was just fenced. They could otherwise return data that a new
-    /// master has overwritten.
+    /// Whether reads are blocked because this node has just stepped down as master. They could otherwise return
+    /// data that a new master has overwritten.
     public boolean readsAreParked() {
         return node.mastership.readsAreParked();
     }
 
-    /// The replication offset up to which replies may be sent. A write waits for its own end offset, a read for that of
-    /// the preceding write. `Long.MAX_VALUE` if replies do not wait for a quorum.
+    /// The replication offset that a quorum has acknowledged. A command's reply, even a read's, is held back until
+    /// this offset covers all writes up to that command. Returns `Long.MAX_VALUE` if replies do not wait for a
+    /// quorum.
     public long repliesReleasedUpToOffset() {
         return node.mastership.repliesReleasedUpToOffset();
     }
 
-    /// Pub/Sub messages, keyspace events and invalidations may be sent up to this offset, on a replica too: no failover
-    /// can undo their writes. `Long.MAX_VALUE` under an `Async` master, or an upstream that reports no commits.
+    /// The replication offset up to which no failover can undo a write. Masters and replicas hold back the Pub/Sub
+    /// messages, keyspace events and invalidations of later writes.
+    ///
+    /// Returns `Long.MAX_VALUE`, so that nothing is held back, with `Async` durability or if the upstream reports
+    /// no such offset.
     public long announceableOffset() {
         return isOrWasMaster() ? node.mastership.announceableOffset() : node.upstreamCommitOffset;
     }
 
     // ------------------------------------------------------------------ a master's stream and replicas
 
-    /// Confirms that [Effect.AppendMarker] has written the epoch's first stream entry, ending at `endOffset`. The
-    /// new master may now accept writes.
+    /// Called once the entry that announces this node as master is in the replication stream, ending at
+    /// `endOffset`. The node may then accept writes. See [Effect.AppendMarker].
     public List<Effect> markerAppended(long endOffset, long nowNanos) {
         node.history.advanceTo(endOffset);
         return node.mastership.markerAppended(endOffset, nowNanos);
@@ -251,21 +265,24 @@ public final class NodeMembership {
         node.mastership.appended(endOffset);
     }
 
-    /// Handles `REPLCONF replicaset-ack`, which may advance [#repliesReleasedUpToOffset()].
+    /// Handles a replica's `REPLCONF replicaset-ack`. The ack may release client replies that wait for a quorum:
+    /// see [#repliesReleasedUpToOffset()].
     ///
-    /// @return effects if this ack commits the epoch marker; otherwise empty
-    /// @throws IllegalArgumentException if the ack is beyond the end of the stream; the caller must close that link
+    /// @return a notification if this ack completes the master's first quorum; otherwise empty
+    /// @throws IllegalArgumentException if the offset is beyond the end of the stream; the caller must disconnect
+    ///     the replica
     public List<Effect> acked(String nodeId, long ackEpoch, long ackedOffset) {
         return node.mastership.acked(nodeId, ackEpoch, ackedOffset);
     }
 
-    /// Handles a member replica's handshake. If accepted, execute the effects, then reply `+REPLICASET <epoch>
-    /// <nodeId>` with [#upstreamEpoch()].
+    /// Handles `REPLCONF replicaset`, with which a replica identifies itself before PSYNC. If it is accepted, the
+    /// caller executes the returned actions and replies `+REPLICASET <epoch> <nodeId>`, using [#upstreamEpoch()].
     public Outcome onReplicaHello(ReplicaHello hello, long nowNanos) {
         return heartbeat(hello.setId(), hello.epoch(), nowNanos);
     }
 
-    /// The epoch that this node can serve as an upstream; 0 for none.
+    /// The epoch (election term) that this node reports to connecting replicas; 0 if it is neither a master nor a
+    /// replica.
     public long upstreamEpoch() {
         return node.isMaster() || node.isReplica() ? node.epoch() : 0;
     }
@@ -287,8 +304,8 @@ public final class NodeMembership {
         node.promises.persisted(written);
         List<Effect> effects = new ArrayList<>();
         if (node.isMaster() && written.promisedEpoch() > node.epoch()) {
-            // This node resumed as master while its vote for a later epoch was still being written. The vote is now on
-            // disk and an election may count it, so step down.
+            // This master's vote in a newer election has only now reached the disk. That vote may help to elect another
+            // master, so step down.
             effects.addAll(node.depose(nowNanos));
         }
         if (isNewPromise) {
@@ -298,20 +315,21 @@ public final class NodeMembership {
         return effects;
     }
 
-    /// Records that the AOF is fsynced up to `offset` in `epoch`, which may allow further acks.
+    /// Records that the AOF is fsynced up to this epoch and replication offset. Writes that were waiting for the
+    /// fsync can now be acknowledged.
     public List<Effect> stored(long epoch, long offset) {
         node.history.stored(epoch, offset);
         return node.mastership.stored(epoch, offset);
     }
 
-    /// Whether the AOF, once it has the current data, may be marked as holding every acked write: see
-    /// [LoadedHistory#everyAckWasOnDisk].
+    /// Whether an up-to-date AOF would contain every write that this node has acknowledged. The answer is stored in
+    /// the AOF for the next startup: see [LoadedHistory#everyAckWasOnDisk].
     public boolean aofHoldsAllAcks() {
         return node.config.waitsForDisk() && node.history.isIntact();
     }
 
-    /// Whether some applied writes cannot be acked until they are fsynced. A crash that loses them loses no acked
-    /// write.
+    /// Whether some writes have been applied but are waiting for an fsync before they are acknowledged. Losing them
+    /// in a crash is therefore safe.
     public boolean awaitsDisk() {
         return node.ackableOffset() < node.history.offset();
     }
@@ -326,19 +344,20 @@ public final class NodeMembership {
         return node.mastership.nextDeadlineNanos();
     }
 
-    /// When the next peer will exceed the detection timeout. The caller then pushes the status with the `peer` event.
+    /// The earliest time at which a peer that stays silent will count as down. The caller then sends the `peer`
+    /// event to `REPLICASET WATCH` clients.
     public long nextSuspicionNanos(long nowNanos) {
         return node.peers.nextSuspicionNanos(node.config.detectionTimeoutNanos(), nowNanos);
     }
 
-    /// On SIGTERM, asks the coordinator to replace this node. The caller waits a bounded time for a successor, then
-    /// calls [#stop].
+    /// Called on SIGTERM to tell the operator that this node is shutting down. The caller waits a limited time for
+    /// another node to take over, then calls [#stop].
     public List<Effect> requestShutdown() {
         shuttingDown = true;
         return List.of(new Notify(StatusEvent.SHUTDOWN));
     }
 
-    /// SHUTDOWN ABORT: the node keeps running and can be elected again.
+    /// Handles SHUTDOWN ABORT. The node keeps running, and may be elected master again.
     public List<Effect> shutdownAborted() {
         if (!shuttingDown) {
             return List.of();
@@ -347,24 +366,25 @@ public final class NodeMembership {
         return List.of(new Notify(StatusEvent.SHUTDOWN));
     }
 
-    /// Shuts down cleanly. The process must ack nothing more, and exits after the effects.
+    /// Starts a clean shutdown. The caller executes the returned actions and exits. No more writes may be acknowledged.
     public List<Effect> stop(ReplicationId replicationId) {
         List<Effect> effects = new ArrayList<>(node.mastership.dropClients());
         if (node.isReplica()) {
             effects.add(new CloseUpstream());
-            // A stopping replica resets its epoch to 0. The coordinator would take a fenced node with an epoch for that
-            // epoch's master, whose vote alone decides an election.
+            // Reset the epoch, or the operator would mistake this stopping replica for a master that has stepped down.
+            // That would be unsafe, because the old master's vote alone can decide an election.
             node.setEpoch(0);
         }
         node.setRole(Role.FENCED);
         shuttingDown = true;
         node.promises.markStopped();
-        // Do not save data without a valid position. The file on disk may be older, but its position is correct.
+        // Save the data only if its replication offset is known. Otherwise keep the existing file, which may be older
+        // but has a correct offset.
         if (!node.history.isLost()) {
             effects.add(new SaveSnapshot());
         }
-        // Record a clean shutdown only if the node holds every write that it acked: saving does not restore lost
-        // writes.
+        // Mark the shutdown as clean only if this node has every write that it acknowledged. It may still lack some
+        // from an earlier crash.
         if (node.history.isIntact()) {
             CleanShutdown record = new CleanShutdown(node.history.epoch(), replicationId, node.history.offset());
             effects.addAll(node.promises.change(meta -> meta.stoppedAt(record)));
@@ -378,7 +398,7 @@ public final class NodeMembership {
         return node.role();
     }
 
-    /// Whether this node is the master, or a fenced master that has had no other role since.
+    /// Whether this node is the master, or has stepped down as master and has no new role yet.
     public boolean isOrWasMaster() {
         return node.isMaster() || (node.role() == Role.FENCED && node.epoch() > 0);
     }
@@ -387,7 +407,8 @@ public final class NodeMembership {
         return node.nodeId();
     }
 
-    /// The last epoch marker in this node's data, which every RDB must include.
+    /// The replication stream entry that identifies the epoch (election term) of this node's data. Every RDB must
+    /// include it.
     public Optional<HistoryMarker> marker() {
         return node.history.marker();
     }

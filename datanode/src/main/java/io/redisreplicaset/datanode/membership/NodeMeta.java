@@ -2,16 +2,15 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.Optional;
 
-/// A data node's durable membership state, stored in `node.meta` in the data directory.
+/// A data node's identity and election state, stored in `node.meta` in the data directory. Updates are atomic even in a
+/// crash: see [NodeMetaSlots].
 ///
-/// [NodeMetaSlots] defines the layout, with which a crash leaves either the old or the new version.
-///
-/// @param nodeId generated when the disk was new; it identifies the disk
-/// @param promisedEpoch no lower epoch is ever served again; 0 if nothing was promised
-/// @param promisedTo the coordinator that may promote this node in that epoch; empty if the epoch was learned from a
-///     master and not from a `FENCE`
+/// @param nodeId identifies the disk; generated when the disk is first used
+/// @param promisedEpoch the node refuses any role in an election term below this one; 0 initially
+/// @param promisedTo the operator process that got the node's vote in that term and may promote it; empty if the node
+///     only learned the term from a master
 /// @param cleanShutdown present only between a clean shutdown and the next start
-/// @param upstream the last `FOLLOW`, so that a restarted replica can reconnect without the coordinator
+/// @param upstream the node to replicate from, so that a restarted replica can reconnect without the operator
 public record NodeMeta(
         String setId,
         String nodeId,
@@ -39,8 +38,8 @@ public record NodeMeta(
         return new NodeMeta(setId, nodeId, epoch, coordinator, cleanShutdown, upstream);
     }
 
-    /// Raises the promised epoch to one learned from a master. The node may ack writes in that epoch, so after a
-    /// crash, catching up with an older epoch must not count as having recovered them.
+    /// Returns a copy that records a master's epoch (election term), if it is higher than the stored one. After a
+    /// crash, the node then knows that it must catch up with that epoch to recover the writes that it acknowledged.
     NodeMeta havingSeen(long epoch) {
         return epoch > promisedEpoch ? promising(epoch, "") : this;
     }

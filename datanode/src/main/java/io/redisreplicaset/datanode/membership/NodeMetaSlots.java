@@ -5,25 +5,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The layout of `node.meta`: two slots that are written alternately, each with a complete [NodeMeta] and a sequence
-/// number.
+/// The layout of the `node.meta` file. Its two halves (slots) are written alternately, so an interrupted write leaves
+/// the other one valid. Each holds a complete [NodeMeta] and a sequence number.
 ///
 /// ```
 ///   0                                4096                             8192
 ///   | write=6 … checksum=9ae0daaf    | write=7 … checksum=51c02b3e    |
 ///     ^ write 8 goes here              ^ the newest: not touched until write 8 is on disk
 /// ```
-/// The file is preallocated, so a promise can be written to a full disk. A torn write damages only its own slot.
+/// The file is preallocated, so the node can save an election vote even on a full disk.
 ///
 /// @param newest the latest valid version; empty if no write ever completed
 /// @param damage why the other slot is corrupt; empty if it is not
 public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<String> damage) {
-    /// One file system and disk block, so that writing one slot cannot tear the other.
+    /// The size of each half of `node.meta`. It is one disk block, so an interrupted write to one half cannot
+    /// damage the other.
     static final int SLOT_BYTES = 4096;
 
     public static final int FILE_BYTES = 2 * SLOT_BYTES;
 
-    /// The parsed contents of one slot.
+    /// The result of parsing one half of the `node.meta` file: empty, valid or damaged.
     private sealed interface Slot {
         record Empty() implements Slot {}
 
@@ -46,15 +47,16 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
         return secondIsNewer ? of(second, first) : of(first, second);
     }
 
-    /// Converts a file of format 1, which is a single text without slots.
+    /// Converts `node.meta` from format 1, which holds one copy of the state, to the current format, which holds
+    /// two.
     ///
-    /// Both slots get the contents. With one slot empty, damage to the other would be read as an interrupted first
-    /// write, and the node would forget its identity and its promise.
+    /// Both copies are filled in. If one were empty and the other got damaged, the disk would look new, and the
+    /// node would forget its ID and its vote.
     ///
-    /// A byte order mark, CRLF line endings and padding with zeros are removed; the checksum verifies the rest.
+    /// A byte order mark, CRLF line endings and zero padding are tolerated. The checksum verifies the rest.
     ///
     /// @return the converted file; empty if `file` is not of format 1
-    /// @throws MalformedNodeMetaException the file is of format 1 and damaged
+    /// @throws MalformedNodeMetaException if the file is of format 1 and damaged
     public static Optional<byte[]> migrateFormat1(byte[] file) {
         String stored = textOf(file, 0, file.length);
         String text = stored.replaceFirst("^\\uFEFF", "").replace("\r\n", "\n");
@@ -94,15 +96,15 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
     private static NodeMetaSlots of(Slot newer, Slot other) {
         Optional<String> damage = damageOf(newer).or(() -> damageOf(other));
         if (newer instanceof Slot.Valid(long write, NodeMeta meta)) {
-            // If the file's other slot is corrupt, ignore the saved clean-shutdown position. The corrupt slot may have
-            // been written after a later restart, which would make that position stale.
+            // The file holds two copies of the state. If one is corrupt, do not trust the other's claim of a clean
+            // shutdown: the corrupt copy may be newer, written after a restart.
             return new NodeMetaSlots(write, Optional.of(damage.isEmpty() ? meta : meta.running()), damage);
         }
         if (newer instanceof Slot.Damaged(var why) && other instanceof Slot.Damaged) {
             throw why;
         }
-        // Treat the disk as new. With one slot still empty and no valid one, the very first write never completed, so
-        // the node has never voted.
+        // Treat the disk as new. One half of the file is empty and the other is not valid, so no write ever completed
+        // and the node has never voted.
         return new NodeMetaSlots(0, Optional.empty(), damage);
     }
 
@@ -110,12 +112,12 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
         return slot instanceof Slot.Damaged(var why) ? Optional.of(String.valueOf(why.getMessage())) : Optional.empty();
     }
 
-    /// The file offset of the slot to write next.
+    /// The file offset for the next write. Writes alternate between the two halves of the file.
     public int nextPosition() {
         return writes % 2 == 0 ? 0 : SLOT_BYTES;
     }
 
-    /// Encodes `meta` as the full slot for the next write.
+    /// Serializes `meta` with the next sequence number, padded to fill one half of the file.
     public byte[] nextSlot(NodeMeta meta) {
         return slotBytes(writes + 1, meta);
     }
@@ -125,7 +127,7 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
         return Arrays.copyOf(text, SLOT_BYTES);
     }
 
-    /// Returns the state after `meta` has been written to the next slot.
+    /// Returns the state of the file after `meta` has been written to it.
     public NodeMetaSlots written(NodeMeta meta) {
         return new NodeMetaSlots(writes + 1, Optional.of(meta), Optional.empty());
     }

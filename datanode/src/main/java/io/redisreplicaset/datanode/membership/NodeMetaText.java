@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
-/// The text format of a `node.meta` slot: one `key=value` per line, readable with `cat`.
+/// The text format of `node.meta`: one `key=value` per line, readable with `cat`.
 ///
 /// ```
 /// format=2
@@ -24,9 +24,9 @@ import java.util.zip.CRC32C;
 /// ```
 ///
 /// The last line is the CRC-32C of all preceding bytes, which detects corrupt and incomplete text. An unknown format or
-/// key is rejected, because it might encode a promise.
+/// key is rejected, because ignoring it could make the node forget an election vote.
 ///
-/// Format 1 has the same lines without `write`, and is only read.
+/// Format 1 lacks the `write` line. It can be read, but is never written.
 final class NodeMetaText {
     private static final String FORMAT = "2";
     private static final String FORMAT_1 = "1";
@@ -57,7 +57,7 @@ final class NodeMetaText {
         return text.toString();
     }
 
-    /// Parses the slot's sequence number.
+    /// Returns the sequence number from the `write=` line of the text.
     static long writeOf(String text) {
         return Lines.of(text).read("write", "an integer from 0 up", NodeMetaText::number);
     }
@@ -135,7 +135,7 @@ final class NodeMetaText {
         return fields;
     }
 
-    /// A slot's keys with their values and line numbers, after the checksum has been verified.
+    /// The parsed `key=value` lines of `node.meta`, with their line numbers. The checksum has already been verified.
     private record Lines(Map<String, Line> byKey, int count) {
         private record Line(int number, String value) {}
 

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
 
-/// The state shared by the membership classes: role, epoch, promises, replication position and peers.
+/// The state that the failover classes share: this node's role, election term, votes, replication position and peers.
 final class NodeState {
     final MembershipConfig config;
     final PromiseStore promises;
@@ -10,12 +10,12 @@ final class NodeState {
     final LocalHistory history;
     final PeerTable peers = new PeerTable();
 
-    /// The commit offset that the upstream has reported for the replication stream that this node holds.
+    /// On a replica, the replication offset that a quorum has acknowledged, as last reported by its upstream.
     long upstreamCommitOffset;
 
     private Role role = Role.JOINING;
-    /// For a master or fenced former master, the epoch of its promotion. For a replica, that of its link or last
-    /// FOLLOW.
+    /// The current election term. On a master, even one that has stepped down, it is the term in which it was
+    /// promoted. On a replica, it is the term of its upstream.
     private long epoch;
 
     NodeState(MembershipConfig config, NodeMeta onDisk, LoadedHistory loaded, boolean isIntact) {
@@ -56,7 +56,6 @@ final class NodeState {
         return role == Role.REPLICA;
     }
 
-    /// Changes the role without changing the epoch.
     void setRole(Role another) {
         role = another;
     }
@@ -65,13 +64,14 @@ final class NodeState {
         epoch = anotherEpoch;
     }
 
-    /// Steps down as master. Clients block until the node's next role is known.
+    /// Steps down as master. Client commands wait briefly, in case this node is elected again.
     List<Effect> depose(long nowNanos) {
         role = Role.FENCED;
         return mastership.depose(nowNanos);
     }
 
-    /// Recomputes a master's lease after the voters changed or a heartbeat reply arrived.
+    /// Recomputes how long this master may keep accepting writes, based on when a majority last answered its
+    /// heartbeats. Call it after a heartbeat reply or a change of voters.
     void refreshIsolation() {
         if (role == Role.MASTER) {
             List<String> voters = history.voters();

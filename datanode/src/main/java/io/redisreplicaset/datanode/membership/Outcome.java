@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
 
-/// The result of a membership command.
+/// The result of a `REPLICASET` command: accepted or refused.
 public sealed interface Outcome {
-    /// The caller must execute the effects in order, then reply.
+    /// The command was accepted. The caller must execute the actions in `effects` in order, then reply.
     record Accepted(List<Effect> effects) implements Outcome {
         public Accepted {
             effects = List.copyOf(effects);

@@ -1,11 +1,12 @@
 package io.redisreplicaset.datanode.membership;
 
-/// One entry of `peers` in the status map.
+/// What this node knows about a peer from heartbeats. The status reply lists it under `peers`, without the last two
+/// fields.
 ///
 /// @param nodeId empty until the peer has replied
-/// @param heardMillis time since its last reply; -1 if there was none
-/// @param busyMillis as in its last [HeartbeatAnswer]; not in the status map
-/// @param stalledMillis likewise
+/// @param heardMillis time since the peer's last reply; -1 if there was none
+/// @param busyMillis how long its main thread had been busy, according to its last [HeartbeatAnswer]
+/// @param stalledMillis how long its replication had been stuck, according to the same reply
 public record PeerStatus(
         PeerAddress address,
         String nodeId,
@@ -17,7 +18,7 @@ public record PeerStatus(
         long busyMillis,
         long stalledMillis) {
 
-    /// A peer that is neither busy nor stalled.
+    /// Creates a status with `busyMillis` and `stalledMillis` set to 0.
     public PeerStatus(
             PeerAddress address,
             String nodeId,

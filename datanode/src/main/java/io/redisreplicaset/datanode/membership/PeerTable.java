@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Each peer's last heartbeat reply, and when that heartbeat was *sent*.
+/// Stores each peer's last heartbeat reply, and when that heartbeat was *sent*.
 ///
-/// Freshness counts from the send time. So a reply that sat in a socket while this process was paused is stale, and
-/// cannot renew the lease when the process resumes.
+/// A reply's age is measured from the send time. Otherwise a master that wakes from a long pause could read old replies
+/// from its sockets, and wrongly conclude that it still reaches a majority.
 final class PeerTable {
     static final long NEVER = Long.MIN_VALUE;
 
-    /// The majority contact time for a single voter, which is always its own majority.
+    /// Returned by `majorityContactNanos` if this is the only voting node, which is always a majority by itself.
     static final long ALWAYS = Long.MAX_VALUE;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -50,7 +50,8 @@ final class PeerTable {
 
     /// Records the reply to a heartbeat sent at `sentAtNanos`. Unknown peers are ignored.
     ///
-    /// IP addresses are reused, so if a different node replies, the peer counts as disconnected.
+    /// If the reply carries the wrong node name, another pod has taken over the IP address, and the peer is marked
+    /// as disconnected.
     void answered(String name, long sentAtNanos, HeartbeatAnswer answer, long nowNanos) {
         Peer peer = byName.get(name);
         if (peer == null) {
@@ -69,8 +70,8 @@ final class PeerTable {
         }
     }
 
-    /// Records that the master of `epoch` answered the heartbeat sent at `sentAtNanos`. Masters of older epochs are
-    /// ignored.
+    /// Records that a master answered the heartbeat sent at `sentAtNanos`. The reply is ignored if a more recently
+    /// elected master has already answered.
     void masterAnswered(long epoch, long sentAtNanos) {
         if (epoch >= masterEpoch) {
             masterEpoch = epoch;
@@ -84,8 +85,8 @@ final class PeerTable {
                 : new HeardMaster(masterEpoch, (nowNanos - masterContactNanos) / NANOS_PER_MILLI);
     }
 
-    /// Discounts `nanos`, during which this node sent no heartbeats, from each peer's silence. The send times, on which
-    /// the lease depends, are unchanged.
+    /// Moves each peer's last reply time forward by `nanos`, so that peers do not look dead just because this node
+    /// sent no heartbeats. This does not extend the time for which a master may accept writes.
     void excuseSilence(long nanos, long nowNanos) {
         for (Peer peer : byName.values()) {
             if (peer.repliedAtNanos != NEVER) {
@@ -104,8 +105,9 @@ final class PeerTable {
         return true;
     }
 
-    /// The latest heartbeat send time that a majority of `voters`, including this node, has confirmed. [#NEVER] if
-    /// there is none, [#ALWAYS] if this node alone is a majority.
+    /// When this node was last in contact with a majority of `voters`, counting itself. Contact is dated by when an
+    /// answered heartbeat was sent. Returns [#NEVER] if no majority has answered, and [#ALWAYS] if this is the only
+    /// voter.
     long majorityContactNanos(List<String> voters, String ownNodeId) {
         int othersNeeded = voters.size() / 2;
         if (othersNeeded == 0) {
@@ -127,7 +129,8 @@ final class PeerTable {
         return askedAt.get(othersNeeded - 1);
     }
 
-    /// When the next responsive peer will have been silent for `silenceNanos`; `Long.MAX_VALUE` for never.
+    /// The next time at which a peer will time out, by not having replied for `silenceNanos`. Returns
+    /// `Long.MAX_VALUE` if no timeout is pending.
     long nextSuspicionNanos(long silenceNanos, long nowNanos) {
         long next = Long.MAX_VALUE;
         for (Peer peer : byName.values()) {

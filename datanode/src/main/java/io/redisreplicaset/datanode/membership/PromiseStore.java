@@ -6,19 +6,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Tracks this node's promised epoch, both durable and pending, and rejects commands that would violate it.
+/// Tracks this node's latest election vote, and whether it is on disk yet. Rejects commands that conflict with the
+/// vote, such as those from an older election.
 final class PromiseStore {
     private NodeMeta meta;
-    /// The version known to be on disk; `meta` may be newer while a write is pending.
+    /// The contents of `node.meta` that are known to be on disk. The `meta` field may be newer while a write is
+    /// pending.
     private NodeMeta durable;
-    /// The last version submitted for writing. It may still overwrite the file, so matching `durable` is not enough to
-    /// skip a write.
+    /// The contents last queued for writing to `node.meta`. A write can be skipped only if it matches both these
+    /// and the contents on disk, since the queued write may still complete.
     private NodeMeta submitted;
-    /// The epoch in which this node may be promoted, set by a FENCE to *this process*; 0 for none or once used. A
-    /// FENCE from before a restart still excludes older epochs but allows no promotion: the data for which the node
-    /// was chosen may be gone, and repeating a promotion after a crash would fork the epoch's replication stream.
+    /// The epoch (election term) in which this node may be promoted to master. It is set when the node votes, and
+    /// is 0 before that and after use.
+    ///
+    /// Unlike the vote, it deliberately does not survive a restart. The node may have lost the data for which it
+    /// was chosen, and a second promotion would create two different replication streams for one epoch.
     private long promotableEpoch;
-    /// Whether the node has shut down. Its final position is saved, so no more data may be added.
+    /// Whether the node has shut down. Its final replication offset is saved, so it must apply no more writes.
     private boolean hasStopped;
 
     PromiseStore(NodeMeta onDisk) {
@@ -39,7 +43,8 @@ final class PromiseStore {
         return meta.promisedEpoch();
     }
 
-    /// Updates the state in memory and returns the effect that persists it, if needed.
+    /// Changes the election state in memory. Returns the action that saves it to `node.meta`, or nothing if the
+    /// file is up to date.
     List<Effect> change(UnaryOperator<NodeMeta> change) {
         meta = change.apply(meta);
         return writeIfNeeded();
@@ -76,7 +81,8 @@ final class PromiseStore {
         return hasStopped;
     }
 
-    /// Whether the latest promise is not on disk (pending or failed), so no election can have counted it.
+    /// Whether this node's latest vote has not reached the disk. Votes are reported only once saved, so no election
+    /// can have counted it.
     boolean isPromiseUnwritten() {
         return meta.promisedEpoch() > durable.promisedEpoch();
     }

@@ -3,25 +3,27 @@ package io.redisreplicaset.datanode.membership;
 import java.util.Arrays;
 import java.util.List;
 
-/// Computes the commit offset: the offset up to which a write quorum of voters holds the replication stream.
+/// Computes the commit offset: the replication offset that a quorum of nodes has acknowledged.
 ///
-/// Writes of older epochs are never committed by counting acks alone. They are committed together with this epoch's
-/// marker. (Section 3.6.2 of Ongaro's Raft dissertation shows how a write could be lost otherwise.)
+/// As in Raft, writes from earlier masters count as committed only once a quorum also has the current master's first
+/// entry. Section 3.6.2 of Ongaro's Raft dissertation shows how they could be lost otherwise.
 ///
-/// An ack costs O(voters) and allocates nothing: voters are kept sorted by offset, with one insertion step per ack.
+/// The voting nodes are kept sorted by offset, so an ack costs O(voters) and allocates nothing.
 final class QuorumGate {
     private static final long NOT_APPENDED = Long.MAX_VALUE;
 
     private String[] others = {};
     private long[] ackedOffsets = {};
-    /// Indices into `others` and `ackedOffsets`, sorted by descending offset.
+    /// The voting replicas, ordered from the highest acknowledged offset to the lowest. Each element is an index
+    /// into `others` and `ackedOffsets`.
     private int[] byOffset = {};
 
     private long epoch;
     private int othersNeeded;
     private long ownOffset;
 
-    /// The master's own fsynced offset, which caps the commit offset; unlimited if fsync is not required.
+    /// The offset up to which the master has fsynced its own data. Later writes cannot count as committed.
+    /// `Long.MAX_VALUE` if fsync is not required.
     private long storedOffset = Long.MAX_VALUE;
 
     private long markerEndOffset = NOT_APPENDED;
@@ -41,12 +43,13 @@ final class QuorumGate {
         isCounting = true;
     }
 
-    /// Stops counting acks when the master is fenced. The commit offset is kept.
+    /// Stops counting replica acks when this master steps down. Writes that are already committed stay committed.
     void freeze() {
         isCounting = false;
     }
 
-    /// Resumes counting in the same epoch. Acks ignored meanwhile are repeated by the replicas.
+    /// Counts replica acks again when this node resumes as master. Acks that were ignored in between do no harm,
+    /// because replicas repeat them.
     void resume() {
         isCounting = true;
         appended(ownOffset);
@@ -63,7 +66,8 @@ final class QuorumGate {
         commit();
     }
 
-    /// Caps the commit offset at the master's fsynced `offset`. Without this call there is no cap.
+    /// Records that the master has fsynced its data up to `offset`. From the first call on, only fsynced writes can
+    /// count as committed.
     void stored(long offset) {
         storedOffset = offset;
         commit();
@@ -117,7 +121,8 @@ final class QuorumGate {
         return true;
     }
 
-    /// The offset that a write quorum holds; 0 until a quorum has acked the stream entry that begins this epoch.
+    /// The replication offset that a quorum has acknowledged. It is 0 until a quorum has the first entry that this
+    /// master wrote after its promotion.
     long committedOffset() {
         return committedOffset;
     }

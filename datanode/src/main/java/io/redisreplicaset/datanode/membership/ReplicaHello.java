@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.membership;
 
 import java.util.List;
 
-/// A member's handshake with its upstream: the arguments of `REPLCONF replicaset`.
+/// The arguments of `REPLCONF replicaset`, with which a replica identifies itself before PSYNC.
 ///
-/// @param epoch the epoch of the replica's last FOLLOW
-/// @param historyEpoch the epoch of the last marker that it applied; 0 for none
-/// @param rootEpoch the epoch in which its data set started empty; 0 if it has applied no marker
+/// @param epoch the election term in which the replica was last assigned an upstream
+/// @param historyEpoch the term of its latest data; 0 for none
+/// @param rootEpoch the term in which its data set started empty; 0 for none
 /// @param holdsData whether it has any keys
 public record ReplicaHello(
         String setId, long epoch, String nodeId, long historyEpoch, long rootEpoch, boolean holdsData, String name) {
@@ -61,7 +61,7 @@ public record ReplicaHello(
                 return number;
             }
         } catch (NumberFormatException _) {
-            // Reported below, with the field's name.
+            // The exception below reports the invalid number, and names the field.
         }
         throw new IllegalArgumentException(
                 "REPLCONF replicaset: " + field + ": expected an integer from 0 up, got '" + text + "'");

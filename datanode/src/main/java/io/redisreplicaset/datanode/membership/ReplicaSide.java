@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The membership rules for a replica: which data it accepts from its upstream, and what it may acknowledge.
+/// The rules that a replica follows to keep failovers safe: which replicated data it accepts, and what it may
+/// acknowledge.
 public final class ReplicaSide {
     private final NodeState node;
 
@@ -18,7 +19,7 @@ public final class ReplicaSide {
 
     // ------------------------------------------------------------------ the link
 
-    /// The handshake that this node sends to its upstream.
+    /// Builds the arguments of `REPLCONF replicaset`, with which this replica identifies itself before PSYNC.
     public ReplicaHello hello(boolean holdsData) {
         return new ReplicaHello(
                 node.config.setId(),
@@ -30,7 +31,8 @@ public final class ReplicaSide {
                 node.config.name());
     }
 
-    /// Checks the epoch in the upstream's handshake reply. On false, the caller must close the link and retry later.
+    /// Whether this node may replicate from an upstream that reports this epoch (election term). An outdated or
+    /// implausibly high epoch is refused; the caller must then disconnect and retry later.
     public boolean upstreamAnswered(long upstreamEpoch) {
         boolean mayFollow = node.isReplica()
                 && upstreamEpoch >= node.promises.promisedEpoch()
@@ -46,10 +48,10 @@ public final class ReplicaSide {
         return node.promises.meta().upstream().map(Upstream::epoch).orElse(1L);
     }
 
-    /// The `REPLCONF replicaset-ack` to send; empty if this node must not ack now.
+    /// Returns the `REPLCONF replicaset-ack` to send, or empty if this replica must not acknowledge writes yet.
     ///
-    /// It carries the epoch of the node's *data*, never that of its link. There is no ack until that epoch is on
-    /// disk and the clean-shutdown record is erased.
+    /// The ack names the epoch (election term) of the *applied data*, which may be older than the master's. It may
+    /// be sent only once `node.meta` on disk has that epoch and no longer claims a clean shutdown.
     public Optional<Ack> ack() {
         NodeMeta durable = node.promises.durable();
         boolean mayAck = node.isReplica()
@@ -64,32 +66,36 @@ public final class ReplicaSide {
 
     // ------------------------------------------------------------------ the stream
 
-    /// The stream was applied up to `endOffset`.
+    /// Records that this replica has applied the replication stream up to `endOffset`.
     public List<Effect> applied(long endOffset) {
         node.history.advanceTo(endOffset);
         return node.history.checkIntact();
     }
 
-    /// The upstream reports its commit offset: `Long.MAX_VALUE` if it has none, 0 while the data is replaced.
+    /// Records the offset that a quorum has acknowledged, as reported by the upstream. Pass `Long.MAX_VALUE` if the
+    /// upstream does not track it, and 0 while a full sync replaces the data.
     public void upstreamCommitted(long offset) {
         node.upstreamCommitOffset = offset;
     }
 
-    /// Validates an epoch marker from the replication stream before it is applied.
+    /// Validates a replication stream entry that announces an epoch (election term). Call it before applying the
+    /// entry.
     ///
-    /// @throws IllegalArgumentException if it is from another replica set or an older epoch; it must not count as
+    /// @throws IllegalArgumentException if the entry is from another replica set or an older epoch; it must not be
     ///     applied
     public void requireContinuedBy(HistoryMarker next) {
         node.config.requireOwn(next.setId(), "the marker");
         node.history.requireContinuedBy(next, node.history.offset());
     }
 
-    /// Records an epoch marker applied from the stream or from a full sync, with the node now at `endOffset`.
+    /// Records that this replica has applied the special PUBLISH that announces an epoch (election term), and is
+    /// now at `endOffset`. The announcement may also come from the RDB of a full sync.
     ///
-    /// A marker with an implausibly high epoch is forged, and is treated as a plain PUBLISH, as Redis would.
-    /// Rejecting the stream would let the forger take the replica out of service.
+    /// An implausibly high epoch must be forged, so it is treated as an ordinary PUBLISH. Failing instead would let
+    /// an attacker stop replication.
     ///
-    /// @throws IllegalArgumentException if the marker is from another replica set or an older epoch; close the link
+    /// @throws IllegalArgumentException if it is from another replica set or an older epoch; the caller must
+    ///     disconnect
     public List<Effect> markerApplied(HistoryMarker applied, long endOffset) {
         node.config.requireOwn(applied.setId(), "the marker");
         if (node.promises.isTooFarAhead(applied.epoch())) {
@@ -103,13 +109,14 @@ public final class ReplicaSide {
 
     // ------------------------------------------------------------------ full sync
 
-    /// Whether an election may depend on this node's data. If so, the data is kept until a full sync is complete;
-    /// otherwise it may be dropped first, with [#historyDiscarded].
+    /// Whether this replica must keep its old data until a full sync has completed, because a failover may need
+    /// that data. If not, the caller may drop the data first and call [#historyDiscarded].
     public boolean mustKeepData() {
         return node.history.holdsAllThatWasAcked() && node.history.voters().contains(node.nodeId());
     }
 
-    /// Whether an RDB with this marker and offset may replace this node's data. Call it before the swap.
+    /// Whether the RDB from a full sync is recent enough to replace this node's data. Call it before discarding the
+    /// old data.
     ///
     /// @throws IllegalArgumentException if the RDB is from another replica set
     public boolean mayReplaceDataBy(Optional<HistoryMarker> snapshotMarker, long snapshotOffset) {
@@ -120,17 +127,20 @@ public final class ReplicaSide {
         return !isForgery && node.history.mayBeReplacedBy(snapshotMarker, snapshotOffset);
     }
 
-    /// Marks this node's data as invalid: a replicated command failed, or the data was dropped for a full sync. The
-    /// node then reports that it holds nothing, and becomes intact again as after a crash.
+    /// Marks this node's data as invalid, because a replicated command failed or the data was dropped for a full
+    /// sync. The node then reports that it has no data. As after a crash, its vote does not count until it has
+    /// caught up.
     public List<Effect> historyDiscarded(long nowNanos) {
         return node.history.discard(node.promises.promisedEpoch(), nowNanos)
                 ? List.of(new Notify(StatusEvent.INTACT))
                 : List.of();
     }
 
-    /// Records that a replicated command failed without changing data. The node stops counting in elections, but
-    /// keeps its data until a full sync completes: the command may have failed on all replicas, and the master may
-    /// die next.
+    /// Records that a command from the master failed here without changing data. This node's vote then stops
+    /// counting in elections.
+    ///
+    /// The node keeps its data until a full sync completes. That data may still be needed if the command failed on
+    /// all replicas and the master then dies.
     public List<Effect> commandRefused(long nowNanos) {
         node.history.markCommandRefused(node.promises.promisedEpoch(), nowNanos);
         return List.of(new Notify(StatusEvent.INTACT));

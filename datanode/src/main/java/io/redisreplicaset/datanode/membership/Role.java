@@ -5,10 +5,11 @@ public enum Role {
     /// Started, and not yet assigned a role.
     JOINING("joining"),
 
-    /// Promoted in its epoch, and not deposed since this process began.
+    /// This process was promoted to master and has not stepped down since.
     MASTER("master"),
 
-    /// A former master, or a joining node that promised an epoch. Accepts no writes until it is assigned a role.
+    /// The node has stepped down as master, or has voted in an election before getting its first role. It accepts
+    /// no writes until it is assigned a role.
     FENCED("fenced"),
 
     /// Follows another node.

@@ -4,13 +4,14 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
 import java.util.Optional;
 
-/// The import fields of an epoch marker.
+/// The progress of an import from an external Redis server, as recorded in an entry of the replication stream.
 ///
-/// During an import, the master appends only markers and the source's own bytes to the replication stream. So any node
-/// can compute the source's offset from its own by subtraction, and resume the import if it is promoted.
+/// Between such entries, the master forwards the external server's stream unchanged. So any replica can compute the
+/// external offset from its own, and resume the import if it is promoted.
 ///
-/// @param position the source's position at this marker; present only in the stages that follow the source's stream
-/// @param startOffset the local replication offset at which the marker starts
+/// @param position the external server's replication ID and offset at this entry; present only in the stages FOLLOWING
+///     and TORN
+/// @param startOffset the local replication offset at which this entry starts
 public record SourceMark(SourceStage stage, Optional<SourcePosition> position, long startOffset) {
     static final int WORDS = 4;
 

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.membership;
 
 import io.redisreplicaset.datanode.replication.ReplicationId;
 
-/// A replication ID and offset of the import source, from which `PSYNC` resumes.
+/// A replication ID and offset on the external Redis server being imported. `PSYNC` resumes the import from there.
 public record SourcePosition(ReplicationId id, long offset) {
     public SourcePosition {
         if (offset < 0) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The stage of an import from an external server, and its allowed transitions. Each change is a marker in the current
-/// epoch, replicated like any write, so elections and promises are unaffected.
+/// The state machine for importing data from an external Redis server. Each change of stage is replicated like an
+/// ordinary write, so it does not affect elections.
 public final class SourceSide {
     private final NodeState node;
 
@@ -15,7 +15,7 @@ public final class SourceSide {
         this.node = node;
     }
 
-    /// The import stage; empty if the replica set takes no part in an import.
+    /// The current stage of a data import into or out of this replica set; empty if there is no import.
     public Optional<SourceStage> stage() {
         return mark().map(SourceMark::stage);
     }
@@ -24,18 +24,18 @@ public final class SourceSide {
         return node.history.marker().flatMap(HistoryMarker::source);
     }
 
-    /// The source's replication position that this node's data corresponds to.
+    /// How far this node has imported the external Redis server's data, as that server's replication ID and offset.
     public Optional<SourcePosition> position() {
         return node.history.marker().flatMap(marker -> marker.sourcePosition(node.history.offset()));
     }
 
-    /// Whether the source's stream is being relayed. The master must then add no bytes of its own, which would shift
-    /// the computed source offset.
+    /// Whether the master is forwarding the replication stream of an external server that it imports. It must then
+    /// add nothing to the stream, because replicas compute the external offset by counting bytes.
     public boolean isRelaying() {
         return node.history.isOfSource();
     }
 
-    /// Whether a write quorum holds the last change of the import stage, so that every future master will know it.
+    /// Whether the current stage of the data import has been replicated to a quorum, so that it survives any failover.
     public boolean isStageCommitted() {
         return mark().filter(mark -> committedOffset() > mark.startOffset()).isPresent();
     }
@@ -49,9 +49,10 @@ public final class SourceSide {
         return node.isMaster() ? node.epoch() : 0;
     }
 
-    /// Whether this master should connect to the external server that it imports from. It waits for its replicas to
-    /// attach first: it serves no full sync while loading one, so unattached replicas would report it dead, causing
-    /// one failover after another.
+    /// Whether this master may connect to the external server that it imports from.
+    ///
+    /// Its own replicas must connect first, because they cannot sync while it loads the external RDB. They would
+    /// report it as dead, causing repeated failovers.
     public boolean mayLink() {
         boolean isFollowed = node.mastership.committedEpoch() == node.epoch()
                 || node.history.voters().size() <= 2;
@@ -78,28 +79,31 @@ public final class SourceSide {
         return new Refused("NOTMASTER This node is " + node.role().word() + " of epoch " + node.epoch());
     }
 
-    /// Starts an import: closes writes and allows the first full sync from the source to replace the data.
+    /// Starts importing from an external Redis server. Client writes are rejected from now on, and a full sync from
+    /// that server will replace the data.
     ///
     /// @param isPermitted whether a user has approved replacing this exact data set
     public Outcome begin(boolean holdsData, boolean isPermitted) {
         if (!isPermitted && stage().filter(SourceStage::needsSource).isPresent()) {
             return new Accepted(List.of());
         }
-        // Replacing data that is in use needs approval. A set that has completed an import counts as in use even if
-        // empty.
+        // An import overwrites all data, so it needs the user's approval if the replica set is in use. That is the case
+        // if it has keys or has completed an earlier import.
         if (!isPermitted && (holdsData || stage().isPresent())) {
             return new Refused("HOLDSDATA This set is in use, and replacing its data has not been approved");
         }
         List<Effect> effects = new ArrayList<>();
         if (stage().filter(SourceStage::needsSource).isEmpty()) {
-            // Disconnect clients: one blocked in BLPOP would consume an element that the source pushes.
+            // Disconnect all clients before importing. A client blocked in BLPOP would otherwise pop an element from
+            // the imported data.
             effects.add(new Effect.DropClients(SourceStage.AWAITING.refusal().orElseThrow()));
         }
         effects.addAll(enter(SourceStage.AWAITING, Optional.empty()));
         return new Accepted(effects);
     }
 
-    /// Clears the import state. Allowed only before the first full sync or after the cut-over.
+    /// Clears the state of an import from an external server. This is allowed only before the first full sync, or
+    /// after the import has completed.
     public Outcome end() {
         if (stage().isEmpty()) {
             return new Accepted(List.of());
@@ -112,9 +116,11 @@ public final class SourceSide {
         };
     }
 
-    /// Closes writes permanently, so that a replica set that imports from this one can take over.
+    /// Makes this replica set permanently read-only, so that another one that is importing its data can take over
+    /// the writes.
     ///
-    /// @param isFollowed whether a non-member replica is attached; without one, nothing could take over the writes
+    /// @param isFollowed whether a replica from outside this replica set is connected; if not, the request is
+    ///     refused
     public Outcome yieldWrites(boolean isFollowed) {
         if (!node.isMaster()) {
             return notMaster();
@@ -131,23 +137,25 @@ public final class SourceSide {
 
     // ------------------------------------------------------------------ events from the link to the source
 
-    /// Records in the replication stream that the data matches the import source at `position`. Also used as a
-    /// keepalive.
+    /// Tells the replicas that the import has reached `position` in the external server's replication stream. The
+    /// message also serves as a keepalive.
     public List<Effect> reached(SourcePosition position) {
         return enter(SourceStage.FOLLOWING, Optional.of(position));
     }
 
-    /// Records that a command from the source could not be applied.
+    /// Records that a command from the external server being imported failed on this node, so a new full sync is
+    /// needed.
     public List<Effect> torn() {
         return enter(SourceStage.TORN, position());
     }
 
-    /// Records that the data approved for replacement was dropped before the first full sync completed.
+    /// Records that this node has dropped its old data, as the user approved, while the first full sync from the
+    /// external server is still incomplete.
     public List<Effect> emptied() {
         return enter(SourceStage.AWAITING, Optional.empty());
     }
 
-    /// Completes the import and opens writes.
+    /// Completes the import from an external Redis server, and starts accepting client writes.
     public List<Effect> cutOver() {
         boolean isClosed = stage().flatMap(SourceStage::refusal).isPresent();
         return isClosed ? enter(SourceStage.CUT_OVER, Optional.empty()) : List.of();

@@ -3,7 +3,8 @@ package io.redisreplicaset.datanode.membership;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The stage of an import from an external server. It is stored in the epoch marker, so every later master knows it.
+/// The stage of an import from an external Redis server. The stage is replicated, so it survives a failover. The
+/// cut-over is the final step, in which this replica set starts accepting writes.
 ///
 /// ```
 ///              BEGIN                 full sync done               a command fails
@@ -14,14 +15,14 @@ import java.util.Optional;
 ///    └──────► YIELDED ◄────┘           From any stage, with user approval: BEGIN, and a forced cut-over
 /// ```
 public enum SourceStage {
-    /// Waiting for the first full sync, which may replace any existing data.
+    /// The import is waiting for the first full sync from the external server, which will replace any existing data.
     AWAITING("awaiting"),
-    /// The source's replication stream is relayed byte for byte.
+    /// The master replicates from the external server, and forwards that stream unchanged to its own replicas.
     FOLLOWING("following"),
-    /// A command from the source failed here, so a full sync is required.
+    /// A command replicated from the external server failed on this node, so the import needs a new full sync.
     TORN("torn"),
     CUT_OVER("cut-over"),
-    /// Another replica set has imported from this one and taken over its writes.
+    /// This replica set is read-only, because its data was migrated to another one that now takes the writes.
     YIELDED("yielded");
 
     private final String word;
@@ -34,7 +35,7 @@ public enum SourceStage {
         return word;
     }
 
-    /// Whether the master needs a replication link to the source in this stage.
+    /// Whether the master must be connected to the external Redis server in this stage of the import.
     public boolean needsSource() {
         return this == AWAITING || hasPosition();
     }
@@ -43,7 +44,7 @@ public enum SourceStage {
         return this == FOLLOWING || this == TORN;
     }
 
-    /// The error reply for client writes in this stage; empty if writes are allowed.
+    /// The error reply that client writes get in this stage of a data import; empty if writes are allowed.
     public Optional<String> refusal() {
         return switch (this) {
             case AWAITING, FOLLOWING, TORN -> Optional.of("READONLY This set follows a source until it is cut over");

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.membership;
 
-/// The `REPLICASET WATCH` events that the membership state machine raises.
+/// The kinds of status change that a node pushes to clients that have subscribed with `REPLICASET WATCH`.
 public enum StatusEvent {
     ROLE("role"),
     PEER("peer"),

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.membership;
 
-/// The master's write lease: the deadline until which it may execute writes.
+/// Holds the deadline until which the master may execute writes (its lease). Each write only compares the clock with
+/// this deadline, so anything that stops writes must update it at once.
 ///
-/// The hot path compares the clock with this one number, which anything that closes writes updates at once. When a
-/// majority answers a heartbeat, the deadline becomes the time that heartbeat was *sent* plus the isolation timeout. So
-/// a process that resumes after a long pause finds its lease expired.
+/// When a majority answers a heartbeat, the deadline moves to a fixed timeout after that heartbeat was *sent*. So old
+/// replies cannot renew the lease of a master that wakes from a long pause.
 final class WriteGate {
     static final long CLOSED = Long.MIN_VALUE;
     static final long FOREVER = Long.MAX_VALUE;
 
-    /// Which commands of ordinary clients are currently blocked.
+    /// Which commands from application clients must currently wait: none, writes only, or all.
     enum Parking {
         NOTHING,
         WRITES,
@@ -43,12 +43,14 @@ final class WriteGate {
         return parking;
     }
 
-    /// When blocked clients must be resumed or disconnected; [#FOREVER] if none are blocked.
+    /// The deadline for clients that are kept waiting during a change of master. They are then resumed or
+    /// disconnected. [#FOREVER] if none are waiting.
     long parkedUntilNanos() {
         return parkedUntilNanos;
     }
 
-    /// Renews the lease: a majority answered heartbeats sent at or after `majorityContactNanos`.
+    /// Extends the time for which this master may accept writes, after a majority has answered its heartbeats.
+    /// `majorityContactNanos` is when those heartbeats were sent.
     void renewLease(int voters, long majorityContactNanos) {
         if (!closesWhenIsolated || voters < MIN_VOTERS_FOR_ISOLATION) {
             isolationDeadlineNanos = FOREVER;
@@ -63,7 +65,7 @@ final class WriteGate {
         return isolationDeadlineNanos;
     }
 
-    /// The deadline for writes. Valid only on a master that has appended its epoch marker.
+    /// The time until which writes may run. It is meaningful only on a master whose promotion is complete.
     long openUntilNanos() {
         return parking == Parking.NOTHING ? isolationDeadlineNanos : CLOSED;
     }

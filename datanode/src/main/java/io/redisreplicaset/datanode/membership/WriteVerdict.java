@@ -4,7 +4,8 @@ package io.redisreplicaset.datanode.membership;
 public sealed interface WriteVerdict {
     record Execute() implements WriteVerdict {}
 
-    /// Block the command, unexecuted and in order, until the verdict changes or [Effect.DropClients] is issued.
+    /// The command must wait without running, and keeps its place in order. The wait ends when the node can run or
+    /// reject it, or disconnects its clients ([Effect.DropClients]).
     record Park() implements WriteVerdict {}
 
     /// Reject the command. `error` is the full error reply without its leading `-`.

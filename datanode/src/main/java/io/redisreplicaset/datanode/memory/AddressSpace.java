@@ -3,10 +3,10 @@ package io.redisreplicaset.datanode.memory;
 import java.lang.foreign.MemorySegment;
 import java.util.function.LongFunction;
 
-/// The reserved address space, in three sections that are committed together in steps: data, span table and
-/// copy-on-write block directory.
+/// The virtual memory reserved for the data set. It has three sections: the data, the allocator's metadata, and the
+/// index of copy-on-write copies. All three are made accessible step by step as the data grows.
 final class AddressSpace implements AutoCloseable {
-    /// The number of data bytes committed per step.
+    /// As the data grows, reserved address space is made accessible in steps of this many bytes.
     private static final long STEP = 64L << 20;
 
     private final Reservation reservation;
@@ -15,7 +15,8 @@ final class AddressSpace implements AutoCloseable {
     private final MemorySegment directory;
     private long opened;
 
-    /// @param capacity bytes for data; rounded up to whole steps, or below one step to whole spans
+    /// @param capacity the bytes to reserve for data; rounded up to a multiple of 64 MiB, or of 64 KiB for
+    ///     capacities below 64 MiB
     AddressSpace(long capacity, LongFunction<Reservation> source) {
         long dataBytes = up(capacity, capacity > STEP ? STEP : Spans.SIZE);
         long spanBytes = up((dataBytes >>> Spans.SHIFT) * SpanTable.ENTRY, Spans.SIZE);
@@ -42,7 +43,7 @@ final class AddressSpace implements AutoCloseable {
         return directory;
     }
 
-    /// The size of the committed, usable prefix of the data section.
+    /// How many bytes of the address space reserved for data have been made accessible so far.
     long opened() {
         return opened;
     }
@@ -51,9 +52,9 @@ final class AddressSpace implements AutoCloseable {
         return opened == data.byteSize();
     }
 
-    /// Commits the next step of address space.
+    /// Makes the next 64 MiB of the reserved address space accessible.
     ///
-    /// @throws MemoryRefusedException if everything is committed already, or the OS refuses
+    /// @throws MemoryRefusedException if no reserved space is left, or the OS refuses
     void openStep() {
         if (isFullyOpen()) {
             throw new MemoryRefusedException("all " + data.byteSize() + " bytes reserved for data are in use");

@@ -2,28 +2,31 @@ package io.redisreplicaset.datanode.memory;
 
 import java.util.BitSet;
 
-/// A slab allocator: small allocations come from 64 KiB spans of one size class, large ones are runs of whole spans.
+/// A slab allocator. Memory is divided into 64 KiB slabs, called spans. Small allocations of the same size class share
+/// a span, and a large allocation takes several consecutive spans.
 ///
-/// It allocates from the fullest span that has a free slot, so that the others can drain. During a snapshot it uses
-/// only spans that were free when the snapshot began, which need no copy-on-write. Memory freed in older spans is
-/// reused only after the snapshot ends.
+/// The fullest span with a free slot is used first, so that the others can become empty. During a snapshot, only spans
+/// that were free at its start are used, because they need no copy-on-write. Memory freed in other spans is reused
+/// after the snapshot ends.
 final class Allocator {
-    /// The spans of a size class are grouped into this many lists by their fraction of free slots.
+    /// The number of fullness levels by which spans (64 KiB slabs) are grouped. Each size class has one list per level.
     private static final int SHARES = 8;
 
-    /// List numbers for a span in no list: NO_RING if it is full or being allocated from, SPARSE if it is being
-    /// defragmented.
+    /// Marks a span (64 KiB slab) that is in no free list, because it is full or is currently being allocated from.
+    /// `SPARSE` likewise marks one that is being defragmented.
     private static final int NO_RING = -1;
 
     private static final int SPARSE = -2;
 
-    /// A size class is defragmented while more than 1/16 of its slots are free.
+    /// The defragmentation threshold, as a bit shift: a size class is defragmented while more than 1/16 of its
+    /// memory is unused.
     private static final int FREE_SLOTS_SHIFT = 4;
 
-    /// The maximum number of spans emptied in one defragmentation pass.
+    /// The maximum number of spans (64 KiB slabs) that one defragmentation pass empties.
     private static final int MAX_SPARSE = 1024;
 
-    /// The defragmentation limits when memory is short: 1/128 free slots, and more spans per pass.
+    /// The stricter defragmentation threshold for when memory is short, as a bit shift: at most 1/128 of a size
+    /// class may be unused.
     private static final int THOROUGH_FREE_SLOTS_SHIFT = 7;
 
     private static final int THOROUGH_MAX_SPARSE = 16 * 1024;
@@ -35,14 +38,14 @@ final class Allocator {
     private final Spans spans;
     private final CopyOnWriteBlocks copyOnWrite;
 
-    /// Per size class: the span being allocated from (0 for none), the total slots, and the free slots.
+    /// For each size class, the span (64 KiB slab) that new allocations come from; 0 for none.
     private final int[] current;
 
     private final int[] slots;
     private final int[] freeSlots;
 
-    /// Circular lists of spans with free slots, by size class and fullness. `older` holds those that predate the
-    /// running snapshot.
+    /// The lists of partly used spans (64 KiB slabs), one per size class and fullness level. During a snapshot,
+    /// spans that existed at its start are kept in `older` instead.
     private int[] rings;
 
     private int[] older;
@@ -67,12 +70,13 @@ final class Allocator {
         this.older = new int[classes.count() * SHARES];
     }
 
-    /// The total size of live allocations, each rounded up to its size class or to 4 KiB blocks.
+    /// The total size of live allocations. Small ones are rounded up to their size class, and large ones to a
+    /// multiple of 4 KiB.
     long usedBytes() {
         return usedBytes;
     }
 
-    /// The unused bytes in the last span of each large allocation, in total.
+    /// The total bytes wasted by rounding large allocations up to a multiple of 64 KiB.
     long tailBytes() {
         return tailBytes;
     }
@@ -81,7 +85,8 @@ final class Allocator {
         return reference >>> (Spans.SHIFT - unitShift);
     }
 
-    /// An upper bound on the spans needed for allocations of any sizes that total `bytes`.
+    /// The worst-case number of spans (64 KiB slabs) needed to allocate `bytes` in total, however that total is
+    /// split up.
     int spansFor(long bytes) {
         return Math.toIntExact(2 * ((bytes + Spans.SIZE - 1) >>> Spans.SHIFT)) + classes.count();
     }
@@ -106,14 +111,16 @@ final class Allocator {
         return (span << (Spans.SHIFT - unitShift)) + slot * classes.units(c);
     }
 
-    /// Selects the span to allocate from: of the wanted size class, or of a slightly larger one with many free slots.
+    /// Selects the span (64 KiB slab) for the next allocations of size class `wanted`. A slightly larger size class
+    /// may be used if it has much free space.
     ///
     /// @return the size class selected
     private int selectSpan(int wanted) {
         if (takeFullest(wanted)) {
             return wanted;
         }
-        // Try classes up to 1/4 larger, whose free slots would otherwise stay unused after value sizes shift.
+        // Try size classes up to 25% larger. Their free space would otherwise be wasted once the application stops
+        // storing values of that size.
         int max = classes.units(wanted) + classes.units(wanted) / 4;
         for (int c = wanted + 1; c < classes.count() && classes.units(c) <= max && copyOnWrite.running() == 0; c++) {
             boolean hasMany = freeSlots[c] > classes.slots(c) && freeSlots[c] > slots[c] >> FREE_SLOTS_SHIFT;
@@ -172,7 +179,7 @@ final class Allocator {
             copyOnWrite.hold(classes.bytes(c));
         }
         if (span == current[c]) {
-            return; // keep the current span even if empty: it will be needed again soon
+            return; // keep the slab being allocated from even if empty: it is needed again soon
         }
         if (free == classes.slots(c)) {
             retire(span, c, isOlder);
@@ -191,12 +198,13 @@ final class Allocator {
         return slot;
     }
 
-    /// Whether the span predates the running snapshot, which may therefore read it.
+    /// Whether this span (64 KiB slab) was already in use when the running snapshot began. If so, the snapshot may
+    /// still read it.
     private boolean isOlder(int span) {
         return copyOnWrite.running() != 0 && table.snapshot(span) != copyOnWrite.running();
     }
 
-    /// Moves a span to the list for its fraction of free slots.
+    /// Moves a span (64 KiB slab) to the free list that matches how full it now is.
     private void relink(int span, int c, int free, int[] set) {
         int before = table.ring(span);
         int ring = c * SHARES + free * SHARES / classes.slots(c);
@@ -226,7 +234,7 @@ final class Allocator {
         }
     }
 
-    /// Releases each size class's current span if it is empty.
+    /// Releases the empty spans (64 KiB slabs) that size classes keep for their next allocation.
     void releaseEmpty() {
         for (int c = 0; c < current.length; c++) {
             int span = current[c];
@@ -254,7 +262,7 @@ final class Allocator {
     boolean isInUse(long at, long length) {
         int span = (int) (at >>> Spans.SHIFT);
         while (span > 0 && table.sizeClass(span) == SpanTable.FREE) {
-            span--; // find the start of a multi-span allocation: its other spans are marked FREE
+            span--; // walk back to the first slab of a large allocation; only that one is marked as used
         }
         int c = table.sizeClass(span);
         long offset = at - ((long) span << Spans.SHIFT);
@@ -268,13 +276,13 @@ final class Allocator {
         return !table.isFreeSlot(span, slot) && offset + length <= (slot + 1L) * classes.bytes(c);
     }
 
-    // --- large allocations: runs of spans ---
+    // --- large allocations ---
 
     boolean isRun(int reference) {
         return table.sizeClass(spanOf(reference)) == SpanTable.RUN;
     }
 
-    /// Allocates consecutive spans. Only the blocks that are written become resident.
+    /// Makes a large allocation from consecutive spans (64 KiB slabs). Its pages use RAM only once they are written.
     private int allocateRun(long bytes) {
         int blocks = Math.toIntExact((bytes + CopyOnWriteBlocks.SIZE - 1) >>> CopyOnWriteBlocks.SHIFT);
         int length = Spans.spansOf(blocks);
@@ -304,7 +312,7 @@ final class Allocator {
 
     // --- defragmentation ---
 
-    /// Selects sparse spans to defragment, and stops allocating from them.
+    /// Selects the least used spans (64 KiB slabs) for defragmentation to empty, and stops allocating from them.
     ///
     /// @return whether any were selected
     boolean chooseSparse(boolean isThorough) {
@@ -324,7 +332,7 @@ final class Allocator {
                 }
             }
         }
-        // Skip defragmentation if it would free little memory: emptying even one span takes a pass over all keys.
+        // Skip defragmentation if it would free little memory, because it always costs a scan of all keys.
         if (isThorough && (long) sparseCount * Spans.SIZE < usedBytes >> THOROUGH_FREE_SLOTS_SHIFT) {
             endCompaction();
         }
@@ -346,7 +354,7 @@ final class Allocator {
         table.ring(span, NO_RING);
     }
 
-    /// Ends defragmentation. Spans that were not emptied become available for allocation again.
+    /// Ends defragmentation. Spans (64 KiB slabs) that it did not manage to empty are used for allocations again.
     void endCompaction() {
         while (sparse != 0) {
             int span = sparse;

@@ -12,8 +12,8 @@ final class CopyOnWriteBlocks {
 
     static final int SIZE = 1 << SHIFT;
 
-    /// A directory entry has the snapshot number in its upper 32 bits and the block number of the copy in the lower.
-    /// Block number 0 means that the snapshot cannot reach the block.
+    /// Each 4 KiB block has a 64-bit entry. The upper 32 bits identify the snapshot for which the block was copied.
+    /// The lower 32 bits locate the copy, or are 0 if the snapshot needs none.
     private static final int NUMBER_SHIFT = 32;
 
     private static final int UNREACHABLE = 0;
@@ -39,7 +39,7 @@ final class CopyOnWriteBlocks {
         this.table = table;
     }
 
-    /// The number of the running snapshot; 0 for none.
+    /// The sequence number of the snapshot in progress; 0 if none is running.
     int running() {
         return running;
     }
@@ -139,7 +139,8 @@ final class CopyOnWriteBlocks {
         return true;
     }
 
-    /// Marks spans that were free when the snapshot began, so that writing to them needs no copy-on-write.
+    /// Exempts `length` spans (64 KiB slabs) from copy-on-write. They were free when the snapshot began, so it
+    /// never reads them.
     void markUnreachable(int firstSpan, int length) {
         long first = (long) firstSpan << (Spans.SHIFT - SHIFT);
         long end = first + ((long) length << (Spans.SHIFT - SHIFT));

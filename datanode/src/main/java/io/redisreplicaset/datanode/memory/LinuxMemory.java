@@ -85,12 +85,14 @@ final class LinuxMemory {
     static void prefault(MemorySegment pages) {
         advise(pages, HUGE_PAGES);
         advise(pages, POPULATE_WRITE);
-        // Turn huge pages off again, or the kernel would rebuild them over parts that are released later.
+        // Turn huge pages off again. Otherwise the kernel could merge pages that we free later back into a huge page,
+        // which would use RAM again.
         advise(pages, NO_HUGE_PAGES);
     }
 
     static void releasePages(MemorySegment pages) {
-        // MADV_COLD splits huge pages. A partly released huge page would count in full against the container's limit.
+        // Split huge pages first, with MADV_COLD. Otherwise a partly freed huge page would still count in full against
+        // the container's memory limit.
         advise(pages, COLD);
         advise(pages, DONT_NEED);
     }

@@ -8,15 +8,18 @@ import java.util.concurrent.TimeUnit;
 
 /// Address space reserved with `mmap`, which uses no memory until it is written.
 ///
-/// It is mapped without access rights, which no overcommit mode charges for. Strict accounting (`vm.overcommit_memory`
-/// 2) charges for writable ranges, so there it is made writable in steps. Otherwise it is made writable at once,
-/// because each step needs the kernel's mmap lock, which the prefault thread may hold for 20 ms.
+/// The range starts out inaccessible, and is normally made writable in a single call. Repeated calls could each wait 20
+/// ms for the kernel's mmap lock, which the prefault thread also takes.
+///
+/// With strict overcommit (`vm.overcommit_memory` 2), writable ranges count against the commit limit. There the range
+/// is made writable in steps.
 final class MappedReservation implements Reservation {
     private final Arena arena = Arena.ofShared();
     private final MemorySegment segment;
     private final boolean isAllOpen;
 
-    /// The prefault thread, alive while the data grows. Pages that it skips are faulted in by their first write.
+    /// The background thread that faults in pages before they are needed. It runs only while the data grows.
+    /// Dropping its tasks is harmless, since the first write faults a page in anyway.
     private final ThreadPoolExecutor prefaulter = new ThreadPoolExecutor(
             0,
             1,
@@ -38,11 +41,11 @@ final class MappedReservation implements Reservation {
             LinuxMemory.open(all);
             return true;
         } catch (MemoryRefusedException _) {
-            return false; // `ulimit -d` also counts writable mappings
+            return false; // the whole range may exceed `ulimit -d`, so make it writable in steps
         }
     }
 
-    /// Requires that a span consists of whole pages, because memory is committed and released in spans.
+    /// Rejects an OS page size above 64 KiB, because the allocator obtains and releases memory in units of 64 KiB.
     static void requireFitting(int pageSize) {
         if (pageSize > Spans.SIZE) {
             throw new MemoryRefusedException(

@@ -18,12 +18,12 @@ public class Memory implements DataReader, AutoCloseable {
     /// [#reserveForElement] checks for free memory only after this many bytes, because a check per element is too slow.
     private static final long BYTES_BETWEEN_CHECKS = 128 * 1024;
 
-    /// The default size of the reserved address space: the most that 32-bit references in 8-byte units can address.
-    /// Reserving it costs no memory on Linux.
+    /// The default size of the reserved address space. Pointers are 32 bits and count 8-byte units, so they can
+    /// address 32 GiB. Reserving the space uses no RAM on Linux.
     public static final long DEFAULT_CAPACITY = 32L << 30;
 
-    /// The position of a fixed, initially zeroed area that holds the references to the top-level data structures.
-    /// Every allocation is reachable from there.
+    /// The fixed address at which the pointers to the top-level data structures are stored. All data is reachable
+    /// from these pointers, which are initially zero.
     public static final long ROOTS = Spans.SIZE / 2;
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
@@ -56,12 +56,12 @@ public class Memory implements DataReader, AutoCloseable {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    /// Decides whether the data may grow. A container's limit does not make an allocation fail: the kernel kills the
-    /// process that writes to it.
+    /// Decides whether the data set may grow. This must be checked in advance, because exceeding a container's
+    /// memory limit gets the process OOM-killed instead of failing the allocation.
     @FunctionalInterface
     public interface Guard {
-        /// Whether the data may grow by `bytes`. May abort the running snapshot and run lazy free, but moves no
-        /// allocation.
+        /// Whether the data set may grow by `bytes`. To make space, this may abort a running snapshot or free
+        /// deleted values. It never moves live data, so pointers stay valid.
         boolean affords(long bytes);
     }
 
@@ -218,10 +218,10 @@ public class Memory implements DataReader, AutoCloseable {
 
     // --- allocations ---
 
-    /// Allocates uninitialised memory, which this command may write without `willWrite`. Power-of-two sizes from 64 up
-    /// are 64-byte aligned.
+    /// Allocates uninitialised memory. The current command may write to it without calling the copy-on-write hook
+    /// `willWrite`. If the size is a power of two and at least 64, the memory is 64-byte aligned.
     ///
-    /// @throws MemoryRefusedException if out of memory; use [#prepare] to find out before changing anything
+    /// @throws MemoryRefusedException if out of memory; call [#prepare] to check before changing any data
     public int allocate(long bytes) {
         try {
             return allocator.allocate(bytes);
@@ -229,7 +229,7 @@ public class Memory implements DataReader, AutoCloseable {
             if (!isSnapshotRunning) {
                 throw refused;
             }
-            abortSnapshot(); // writes take priority over snapshots
+            abortSnapshot(); // free the snapshot's memory rather than fail a client's write
             return allocator.allocate(bytes);
         }
     }
@@ -292,16 +292,16 @@ public class Memory implements DataReader, AutoCloseable {
         }
     }
 
-    /// Reserves memory for the next element of a value of unknown size that is being loaded. A value that ran out of
-    /// memory in the middle of a change could not be freed.
+    /// Reserves memory for the next element of a collection that is being loaded. Running out of memory halfway
+    /// through an insert would leave the collection inconsistent and impossible to free.
     ///
     /// @throws MemoryRefusedException if the memory is not available
     public void reserveForElement(long elementBytes) {
         if (Math.abs(usedBytes() - usedAtLastCheck) + elementBytes < BYTES_BETWEEN_CHECKS) {
             return;
         }
-        // Pass half the element's size: `prepare` doubles its argument to allow for fragmentation, which a single
-        // allocation does not have.
+        // Halve the element's size, because `prepare` reserves double to allow for fragmentation. A single allocation
+        // does not need that margin.
         if (!affords(elementBytes) || !prepare(BYTES_BETWEEN_CHECKS + elementBytes / 2)) {
             throw new MemoryRefusedException("not enough memory for an element of " + elementBytes + " bytes");
         }
@@ -313,12 +313,13 @@ public class Memory implements DataReader, AutoCloseable {
         return allocator.usedBytes() - shared.detachedBytes();
     }
 
-    /// [#usedBytes] plus the waste that defragmentation cannot remove: the rest of each large allocation's last span.
+    /// The memory that the data would occupy after perfect defragmentation: [#usedBytes] plus the padding of large
+    /// allocations.
     public final long compactedBytes() {
         return usedBytes() + allocator.tailBytes();
     }
 
-    /// The size of all spans in use: allocations, fragmentation and copy-on-write memory.
+    /// The memory that the allocator has in use, including fragmentation and copy-on-write copies.
     public final long takenBytes() {
         return spans.takenBytes();
     }
@@ -337,8 +338,8 @@ public class Memory implements DataReader, AutoCloseable {
         return data.byteSize();
     }
 
-    /// Called after each command. Later writes must call the copy-on-write barrier `willWrite` again. Also frees
-    /// some memory that a finished snapshot held.
+    /// Called after each command. Frees some of the memory left over from a finished snapshot. The command's calls
+    /// to the copy-on-write hook `willWrite` do not carry over to the next command.
     public void endCommand() {
         spans.reclaimSome();
     }
@@ -348,7 +349,7 @@ public class Memory implements DataReader, AutoCloseable {
         return spans.needsPurge();
     }
 
-    /// Returns some freed memory to the OS. Too slow to call after each command of a pipeline.
+    /// Returns some freed memory to the OS. This is slow, so do not call it between the commands of a pipeline.
     public final void purge() {
         spans.purge();
     }
@@ -369,9 +370,10 @@ public class Memory implements DataReader, AutoCloseable {
         return bytes;
     }
 
-    /// Counts a buffer from [#allocateDetached] as part of the data set, once a key stores it.
+    /// Makes a buffer from [#allocateDetached] part of the data set, when it becomes a key's value. It then counts
+    /// as used memory.
     ///
-    /// @return the allocation's reference
+    /// @return the off-heap pointer to the buffer
     public final int adopt(SharedBytes bytes) {
         int reference = reference(positionOf(bytes));
         shared.setDetached(reference, false);
@@ -387,22 +389,23 @@ public class Memory implements DataReader, AutoCloseable {
         return shared.contains(reference);
     }
 
-    /// Frees shared allocations that no key owns and whose last handle has been released.
+    /// Frees the large values that were kept only for I/O in progress, if that I/O has finished.
     public final void freeReleased() {
         shared.collect(this::deallocate);
     }
 
-    /// The size of shared allocations that no key owns. They count in [#takenBytes], but not in [#usedBytes].
+    /// The size of large values that only I/O buffers hold, such as a deleted value that is still being sent. They
+    /// count in [#takenBytes], but not in [#usedBytes].
     public final long detachedBytes() {
         return shared.detachedBytes();
     }
 
     // --- defragmentation ---
 
-    /// Starts defragmentation by selecting sparse spans. The caller then scans its references incrementally and moves
-    /// those for which [#isSparse] is true.
+    /// Starts defragmentation by selecting underused spans (64 KiB slabs) to empty. The caller then scans the data
+    /// in steps, and moves each allocation for which [#isSparse] is true.
     ///
-    /// @param isThorough tolerate less fragmentation, at the cost of moving more
+    /// @param isThorough whether to move more data in order to free more memory
     /// @return whether there is anything to move; always false during a snapshot
     public boolean beginCompaction(boolean isThorough) {
         return !isSnapshotRunning && allocator.chooseSparse(isThorough);
@@ -412,7 +415,8 @@ public class Memory implements DataReader, AutoCloseable {
         return allocator.isSparse(reference);
     }
 
-    /// Whether defragmentation is in progress. It ends when all selected spans are empty or a snapshot starts.
+    /// Whether defragmentation is in progress. It ends when all selected data has been moved, or when a snapshot
+    /// starts.
     public boolean isCompacting() {
         return allocator.hasSparse();
     }
@@ -482,7 +486,7 @@ public class Memory implements DataReader, AutoCloseable {
         copyOnWrite.raiseBudget(bytes);
     }
 
-    /// Whether the running snapshot follows one that ran out of memory.
+    /// Whether a snapshot is running and the previous one was aborted for lack of memory.
     public final boolean isSnapshotRetry() {
         return isSnapshotRunning && isRetry;
     }

@@ -9,30 +9,31 @@ import java.util.BitSet;
 ///     | used | partly used | prefaulted | prefaulted | prefaulted | free …        2 MiB each
 /// ```
 final class PagePrefaulter {
-    /// The number of spans in one huge page.
+    /// The number of spans (64 KiB slabs) in one 2 MiB huge page.
     static final int HUGE_PAGE_SPANS = (2 << 20) / Spans.SIZE;
 
-    /// The prefault distance, in spans.
+    /// How far ahead of the allocator pages are faulted in: 6 MiB, counted in 64 KiB spans.
     static final int SPANS = 3 * HUGE_PAGE_SPANS;
 
-    /// Prefaulting starts at 64 MiB, so that small data sets keep a small RSS.
+    /// Pages are faulted in ahead of use only beyond the first 64 MiB, so that a small data set keeps a small RSS.
     private static final int FIRST_SPAN = (64 << 20) / Spans.SIZE;
 
     private final AddressSpace addresses;
     private final BitSet free;
 
-    /// The range of spans that are prefaulted but not yet used.
+    /// The start of the memory range that is prefaulted but not yet used, counted in 64 KiB spans.
     private int from;
 
     private int to;
 
-    /// @param free which spans are free; only read
+    /// @param free one bit per span (64 KiB slab), set if the span is free; this class never modifies it
     PagePrefaulter(AddressSpace addresses, BitSet free) {
         this.addresses = addresses;
         this.free = free;
     }
 
-    /// Prefaults ahead of `span`. Called when the lowest free span is taken and no free span is resident.
+    /// Faults in the pages that follow `span`, the 64 KiB slab just allocated. Called when the allocator has no
+    /// resident memory left to reuse and moves on to fresh pages.
     void reached(int span) {
         if (span < from) {
             return;
@@ -41,15 +42,16 @@ final class PagePrefaulter {
         to = Math.max(to, from);
         int next = free.nextSetBit(to);
         if (span >= FIRST_SPAN && next >= 0 && next - span <= SPANS) {
-            // Prefault free ranges even if they are smaller than a huge page: a snapshot's copy-on-write blocks go into
-            // the small ranges that the previous snapshot freed.
+            // Prefault even gaps that are smaller than a huge page. Each snapshot leaves such gaps behind, and the next
+            // one fills them with its copy-on-write copies.
             int stretchEnd = (next / HUGE_PAGE_SPANS + 1) * HUGE_PAGE_SPANS;
             to = next + free.get(next, stretchEnd).nextClearBit(0);
             addresses.prefault((long) next << Spans.SHIFT, (long) (to - next) << Spans.SHIFT);
         }
     }
 
-    /// Adds unused prefaulted spans to `resident` when the data shrinks, so that their pages are returned to the OS.
+    /// Gives up memory that was prefaulted but never used, when the data shrinks. Its spans (64 KiB slabs) are
+    /// added to `resident`, the free memory that is later returned to the OS.
     ///
     /// @return the number of spans added
     int releaseUnused(BitSet resident) {

@@ -4,7 +4,8 @@ import java.lang.foreign.MemorySegment;
 
 /// A reserved range of virtual memory. Main thread only, except for [#segment].
 interface Reservation extends AutoCloseable {
-    /// The whole range. Accessing a part before `open` has committed it may crash the process.
+    /// The whole reserved address range. Each part must be made accessible with `open` before use, or the process
+    /// may crash.
     MemorySegment segment();
 
     /// Commits a range, which is then accessible and zero-filled.

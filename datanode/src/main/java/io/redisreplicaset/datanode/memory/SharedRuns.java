@@ -9,11 +9,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 
-/// Tracks large allocations (runs of spans) that I/O buffers reference as [SharedBytes]. Defragmentation never moves
-/// them.
+/// Reference-counts the large values that I/O buffers use without copying ([SharedBytes]). Defragmentation never moves
+/// these values.
 ///
-/// A shared run is *detached* while no key owns it: it is still being received, or its key was deleted. A detached run
-/// does not count as used memory, and is freed after its last release.
+/// A value is *detached* while no key owns it, because it is still being received or its key was deleted. It then does
+/// not count as used memory, and is freed when the last buffer releases it.
 final class SharedRuns {
     private static final class Run {
         int handles;
@@ -23,8 +23,8 @@ final class SharedRuns {
     private final Allocator allocator;
     private final Map<Integer, Run> byReference = new HashMap<>();
 
-    /// The references of allocations whose buffer handles were released, one entry per handle. I/O threads add to
-    /// it too.
+    /// Large values whose reference count must be decremented, because an I/O buffer has released them. The queue
+    /// is concurrent because I/O threads add to it.
     private final Queue<Integer> released = new ConcurrentLinkedQueue<>();
 
     private long detachedBytes;
@@ -58,7 +58,8 @@ final class SharedRuns {
         detachedBytes += (isDetached ? 1 : -1) * allocator.sizeOf(reference);
     }
 
-    /// Processes released buffer handles, and passes each allocation that no handle or key uses any more to `free`.
+    /// Updates the reference counts of values that I/O buffers have released. Calls `free` for each value that no
+    /// buffer or key uses any more.
     void collect(IntConsumer free) {
         for (Integer reference = released.poll(); reference != null; reference = released.poll()) {
             Run run = Objects.requireNonNull(byReference.get(reference));

@@ -2,8 +2,9 @@ package io.redisreplicaset.datanode.memory;
 
 import java.util.Arrays;
 
-/// The allocator's size classes: every multiple of the reference unit up to 512 bytes, then steps of 1/16 up to 32 KiB.
-/// Every power of two in that range is a class.
+/// The sizes to which allocations are rounded up. Up to 512 bytes, they are 8 bytes apart (16 if the capacity exceeds
+/// 32 GiB). From there to 32 KiB, they grow in steps of about 1/16 or more. All powers of two in the range are
+/// included.
 final class SizeClasses {
     static final int MIN_BYTES = 16;
     static final int MAX_BYTES = Spans.SIZE / 2;
@@ -12,8 +13,8 @@ final class SizeClasses {
     /// Allocations with a power-of-two size are aligned to their size, up to this limit.
     private static final int MAX_ALIGNMENT = 64;
 
-    /// The fixed-point precision for computing a slot index without division. Offsets in a span are below 2^13 units,
-    /// and a slot has at least one.
+    /// `slotOf` avoids a division by multiplying with a fixed-point reciprocal that has this many fraction bits.
+    /// The offsets being divided are below 2^13, and the divisor is at least 1.
     private static final int RECIPROCAL_SHIFT = 24;
 
     private final int unitShift;
@@ -75,7 +76,8 @@ final class SizeClasses {
         return slots[sizeClass];
     }
 
-    /// The index of the slot at an offset in a span, given in reference units.
+    /// Converts an offset within a span (64 KiB slab) to the index of the allocation there. `unit` is that offset,
+    /// in the 8- or 16-byte units that pointers use.
     int slotOf(int sizeClass, int unit) {
         return (int) (((long) unit * reciprocals[sizeClass]) >>> RECIPROCAL_SHIFT);
     }

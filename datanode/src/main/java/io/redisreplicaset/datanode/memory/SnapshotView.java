@@ -37,9 +37,10 @@ public final class SnapshotView implements DataReader {
         return (reference & 0xFFFFFFFFL) << unitShift;
     }
 
-    /// Validates bytes that were just read from one live block.
+    /// Checks whether the bytes just read at `at` may have been modified since the snapshot began.
     ///
-    /// @return 0 if they belong to the snapshot; otherwise their position in the block's copy-on-write copy
+    /// @return 0 if they are unchanged; otherwise the address of their copy-on-write copy, which must be read
+    ///     instead
     private long imageOf(long at) {
         VarHandle.acquireFence(); // (4) the bytes first, then the checks
         long entry = (long) ENTRY.getOpaque(directory, at >>> CopyOnWriteBlocks.SHIFT << 3);
@@ -144,8 +145,8 @@ public final class SnapshotView implements DataReader {
     public void prefetch(int[] references, int from, int to) {
         long sum = 0;
         for (int i = from; i < to; i++) {
-            // Prefetch two cache lines, because snapshots read whole allocations. Do not cross the end of the 64 KiB
-            // span: the memory after it may be inaccessible.
+            // Prefetch two cache lines, because a snapshot reads each allocation in full. Do not cross a 64 KiB
+            // boundary, since the memory after it may be inaccessible.
             long at = at(references[i]);
             sum += data.get(ValueLayout.JAVA_BYTE, at)
                     + data.get(ValueLayout.JAVA_BYTE, Math.min(at + Memory.CACHE_LINE_BYTES, at | (Spans.SIZE - 1)));

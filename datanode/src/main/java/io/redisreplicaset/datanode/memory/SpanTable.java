@@ -3,12 +3,15 @@ package io.redisreplicaset.datanode.memory;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// Per-span metadata, in 512-byte entries apart from the data: size class, free-slot bitmap, and the links of a
-/// circular list (ring). A ring is identified by one of its spans; 0 is the empty ring.
+/// The allocator's metadata, stored apart from the data. Each span (64 KiB slab) has a 512-byte entry with its size
+/// class, a bitmap of its free slots, and linked-list pointers.
+///
+/// The lists are circular and are called rings. A ring is identified by any one of its spans, and 0 is the empty ring.
 final class SpanTable {
     static final int ENTRY = 512;
 
-    /// Span kinds stored in place of a class from [SizeClasses]: free, large allocation, and copy-on-write blocks.
+    /// Marks an unused span (64 KiB slab), in place of a class from [SizeClasses]. Likewise, `RUN` marks a large
+    /// allocation and `BLOCK_COPIES` marks copy-on-write copies.
     static final int FREE = -1;
 
     static final int RUN = -2;
@@ -25,7 +28,8 @@ final class SpanTable {
     private static final int SNAPSHOT = 24;
     private static final int BITS = 32;
 
-    /// The capacity of the free-slot bitmap. It limits only the smallest size class.
+    /// The most allocations that one span (64 KiB slab) can hold, given the size of its bitmap. Only the smallest
+    /// size class reaches this limit.
     static final int MAX_SLOTS = (ENTRY - BITS) * Byte.SIZE;
 
     private final MemorySegment entries;
@@ -47,10 +51,11 @@ final class SpanTable {
     }
 
     void sizeClass(int span, int sizeClass) {
-        set(span, CLASS, sizeClass - FREE); // biased, so that a zeroed entry means free
+        set(span, CLASS, sizeClass - FREE); // store the size class plus 1, so that zeroed memory reads as FREE (-1)
     }
 
-    /// The span's number of free slots; for a large allocation, its length in 4 KiB blocks.
+    /// The number of free slots in this span (64 KiB slab). If the span starts a large allocation, this is instead
+    /// the allocation's size in 4 KiB blocks.
     int count(int span) {
         return get(span, COUNT);
     }
@@ -59,7 +64,7 @@ final class SpanTable {
         set(span, COUNT, count);
     }
 
-    /// The index of the allocator's list that contains the span.
+    /// Which of the allocator's free lists this span (64 KiB slab) is in.
     int ring(int span) {
         return get(span, RING);
     }
@@ -68,7 +73,7 @@ final class SpanTable {
         set(span, RING, ring);
     }
 
-    /// The number of the snapshot that was running when the span was allocated; 0 for none.
+    /// The ID of the snapshot that was running when this span (64 KiB slab) was allocated; 0 if none was.
     int snapshot(int span) {
         return get(span, SNAPSHOT);
     }
@@ -96,7 +101,7 @@ final class SpanTable {
         entries.set(LONG, (long) span * ENTRY + BITS + (long) word * Long.BYTES, bits);
     }
 
-    /// Takes the first free slot of a span that has one.
+    /// Marks the first free slot of a span (64 KiB slab) as used, and returns its index. The span must not be full.
     int takeSlot(int span) {
         int word = get(span, FIRST_WORD);
         long bits = word(span, word);
@@ -113,7 +118,9 @@ final class SpanTable {
         return (word(span, slot / Long.SIZE) & 1L << slot) != 0;
     }
 
-    /// @return the span's new number of free slots
+    /// Marks one slot of a span (64 KiB slab) as free.
+    ///
+    /// @return how many of its slots are free now
     int freeSlot(int span, int slot) {
         int word = slot / Long.SIZE;
         word(span, word, word(span, word) | 1L << slot);

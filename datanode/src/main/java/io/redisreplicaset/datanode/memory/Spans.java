@@ -2,9 +2,11 @@ package io.redisreplicaset.datanode.memory;
 
 import java.util.BitSet;
 
-/// Tracks which 64 KiB spans are free, and which free spans are still resident.
+/// Hands out memory in 64 KiB slabs, called spans. Tracks which spans are free, and which of those still occupy RAM
+/// (are resident).
 ///
-/// Single spans come from low addresses, preferring resident ones. Runs of spans come from gaps or high addresses.
+/// Single spans are taken from low addresses, preferring resident ones. Large allocations need consecutive spans, which
+/// are taken from gaps or from high addresses.
 ///
 /// ```
 ///   free, no pages --take--> in use --free--> free, resident --purge--> free, no pages
@@ -17,13 +19,16 @@ final class Spans {
     static final int SHIFT = 16;
     static final int SIZE = 1 << SHIFT;
 
-    /// The number of free spans kept resident: releasing one and faulting it in again costs about 25 microseconds.
+    /// The number of free spans (64 KiB slabs) that are kept instead of being returned to the OS. Returning one and
+    /// faulting it in again costs about 25 microseconds.
     static final int SPARE = 64;
 
-    /// The maximum number of spans or runs reclaimed per call after a snapshot.
+    /// The memory held by a finished snapshot is freed gradually: at most this many slabs or large allocations per
+    /// call.
     private static final int RECLAIM_BATCH = 16;
 
-    /// The maximum number of gaps searched for a large allocation while uncommitted address space remains.
+    /// How many free ranges a large allocation examines before it takes fresh address space instead. The limit does
+    /// not apply once the address space is used up.
     private static final int MAX_GAPS_SEARCHED = 256;
 
     private final AddressSpace addresses;
@@ -36,10 +41,11 @@ final class Spans {
     private int residentCount;
     private int lowestFree;
 
-    /// The span at which the next gap search resumes.
+    /// Where the next search for a free range starts, counted in 64 KiB spans.
     private int nextGap;
 
-    /// Lists of freed spans: those that the running snapshot may still read, and those that can now be reclaimed.
+    /// The list of freed spans (64 KiB slabs) that cannot be reused yet, because the running snapshot may read
+    /// them. They move to `reclaimable` when it ends.
     private int waiting;
 
     private int reclaimable;
@@ -49,7 +55,7 @@ final class Spans {
         this.table = table;
         this.ahead = new PagePrefaulter(addresses, free);
         openStep();
-        take(0, 1); // reserve span 0 for the references to the top-level data structures
+        take(0, 1); // reserve the first 64 KiB for the pointers to the top-level data structures
     }
 
     private void openStep() {
@@ -61,17 +67,17 @@ final class Spans {
         opened = end;
     }
 
-    /// Resident bytes, counting every span in use in full.
+    /// The RAM that the allocator occupies, in bytes. A partly used span (64 KiB slab) counts in full.
     long residentBytes() {
         return (long) (opened - freeCount + residentCount) << SHIFT;
     }
 
-    /// Bytes of the spans that are not free.
+    /// The total size in bytes of the spans (64 KiB slabs) that are in use.
     long takenBytes() {
         return (long) (opened - freeCount) << SHIFT;
     }
 
-    /// Allocates one span.
+    /// Allocates one span (64 KiB slab) and returns its index.
     ///
     /// @throws MemoryRefusedException if none is free
     int take() {
@@ -89,36 +95,36 @@ final class Spans {
         return span;
     }
 
-    /// Allocates `length` consecutive spans.
+    /// Allocates `length` consecutive spans (64 KiB slabs).
     ///
-    /// @return the first span
+    /// @return the index of the first
     /// @throws MemoryRefusedException if no free range is long enough
     int takeRun(int length) {
-        // Prefer resident spans, so that overwriting a large value reuses the pages of an earlier one.
+        // Prefer free memory that is still in RAM, so that repeatedly overwriting a large value reuses the same pages.
         int used = residentCount >= length ? highestRun(resident, length, MAX_GAPS_SEARCHED) : -1;
         int gap = used >= 0 ? used : findGap(length);
         int first = gap >= 0 ? gap : findRun(length);
         long before = residentBytes();
         take(first, length);
-        // Release about as many idle pages as this allocation will fault in. During a script or a load, nothing else
-        // returns them to the OS.
+        // Keep the RSS from growing: return about as many free pages to the OS as this allocation adds. The regular
+        // cleanup does not run during a script or while data is loaded.
         while (hasIdlePages() && residentBytes() > before) {
             purgeHighest();
         }
         return first;
     }
 
-    /// A bounded next-fit search of the gaps between used spans. Always taking the highest addresses would consume each
-    /// range [prepared][#prepare] there and drift through the address space, leaving page tables and span table
-    /// entries behind.
+    /// Looks for `length` consecutive free spans (64 KiB slabs) between used ones, with a bounded next-fit search.
+    ///
+    /// Without it, large allocations would keep consuming the fresh address space that [prepare][#prepare] adds at
+    /// the top. Page tables and allocator metadata would then keep growing.
     private int findGap(int length) {
         int rounds = 0;
         for (int gap = 0; gap < MAX_GAPS_SEARCHED && rounds < 2; gap++) {
             int first = free.nextSetBit(Math.max(nextGap, lowestFree));
             int end = first < 0 ? opened : free.nextClearBit(first);
             if (end >= opened) {
-                // The search has reached the free space above the last used span. Wrap around to look for gaps lower
-                // down.
+                // The search has passed the end of the used memory. Restart it from the lowest address.
                 nextGap = 0;
                 rounds++;
             } else if (end - first >= length) {
@@ -139,7 +145,8 @@ final class Spans {
                 first = findOpenedRun(length, 1);
             }
         } catch (MemoryRefusedException _) {
-            // The OS commits no more (strict overcommit), but a full search of the committed range may still succeed.
+            // The OS refuses more memory (strict overcommit). Continue with a full search of the memory that we already
+            // have.
         }
         if (first < 0) {
             reclaim(Integer.MAX_VALUE);
@@ -194,9 +201,9 @@ final class Spans {
         lowestFree = Math.min(lowestFree, first);
     }
 
-    /// Tries to ensure that `length` consecutive spans are free.
+    /// Tries to make `length` consecutive spans (64 KiB slabs) available, without allocating them.
     ///
-    /// @return whether they are
+    /// @return whether it succeeded
     boolean prepare(int length) {
         try {
             return findRun(length) >= 0;
@@ -207,7 +214,8 @@ final class Spans {
 
     // --- frees deferred by a snapshot ---
 
-    /// Frees a span, or the run that starts there, once the running snapshot has ended.
+    /// Defers freeing a span (64 KiB slab) until the running snapshot ends. If the span starts a large allocation,
+    /// all of that is freed.
     void giveAfterSnapshot(int span) {
         waiting = table.link(waiting, span);
     }
@@ -217,7 +225,7 @@ final class Spans {
         waiting = 0;
     }
 
-    /// Whether [#purge] has work.
+    /// Whether there is unused memory for [#purge] to free or to return to the OS.
     boolean needsPurge() {
         return reclaimable != 0 || hasIdlePages();
     }
@@ -226,10 +234,11 @@ final class Spans {
         return residentCount > SPARE;
     }
 
-    /// Does one step of reclaiming spans or returning pages to the OS. Takes a millisecond if a huge page must be
-    /// split.
+    /// Does one step of cleanup: frees memory that a finished snapshot held, or returns free pages to the OS. A
+    /// step takes about a millisecond if the kernel must split a huge page.
     void purge() {
-        // Reclaim spans first, so that adjacent ones are released together and few huge pages are split.
+        // Free all of a finished snapshot's memory before returning pages to the OS. The returned ranges are then
+        // larger, so fewer huge pages have to be split.
         if (!reclaimSome() && hasIdlePages()) {
             purgeHighest();
         }
@@ -245,9 +254,9 @@ final class Spans {
         residentCount -= end - first;
     }
 
-    /// Reclaims some of the spans that a finished snapshot held.
+    /// Frees a batch of the memory that a finished snapshot held.
     ///
-    /// @return whether more remain
+    /// @return whether more remains
     boolean reclaimSome() {
         reclaim(RECLAIM_BATCH);
         return reclaimable != 0;
@@ -261,7 +270,7 @@ final class Spans {
         }
     }
 
-    /// The number of spans needed for the given number of 4 KiB blocks.
+    /// Converts a size in 4 KiB blocks to 64 KiB spans, rounding up.
     static int spansOf(int blocks) {
         return (blocks + (SIZE >> CopyOnWriteBlocks.SHIFT) - 1) >>> (SHIFT - CopyOnWriteBlocks.SHIFT);
     }

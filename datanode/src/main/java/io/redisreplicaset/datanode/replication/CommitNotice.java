@@ -3,19 +3,20 @@ package io.redisreplicaset.datanode.replication;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
-/// `REPLCONF replicaset-commit <offset>`: an upstream reports how far the replication stream is committed.
+/// The message `REPLCONF replicaset-commit <offset>`, which tells a replica the offset that a quorum has acknowledged.
 ///
-/// A notice is sent on the replication link between two commands, but is not part of the stream: it does not advance
-/// the offset or enter the backlog. It may therefore be sent only to a replica that declared [#CAPABILITY]. The replica
-/// gets one before the first command and more on [#REQUEST], so notices cost nothing unless replicas have subscribers.
+/// It is sent between replicated commands, but does not advance the replication offset or enter the backlog. So only
+/// replicas that declared [#CAPABILITY] may receive it.
+///
+/// A replica gets one before the first command, and asks for more with [#REQUEST] only if it has subscribers to notify.
 public final class CommitNotice {
     public static final String CAPABILITY = "replicaset-commit";
 
-    /// The REPLCONF option with which a replica asks to be sent the master's commit offset until it reaches a given
-    /// value.
+    /// A replica sends `REPLCONF replicaset-await <offset>` to get progress updates until a quorum has acknowledged
+    /// that offset.
     private static final String REQUEST = "replicaset-await";
 
-    /// The commit offset of an upstream that has none to report; -1 on the wire.
+    /// Means that the master does not track which offset a quorum has acknowledged. It is sent as -1.
     public static final long UNTRACKED = Long.MAX_VALUE;
 
     private static final String OPTION = "replicaset-commit";

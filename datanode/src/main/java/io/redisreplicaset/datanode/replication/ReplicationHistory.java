@@ -28,13 +28,14 @@ public record ReplicationHistory(ReplicationId id, Optional<ReplicationId> id2, 
         return new ReplicationHistory(id, Optional.empty(), NO_SECOND_OFFSET);
     }
 
-    /// Returns the history after a promotion to master at `offset`. The next byte is the first that belongs only to the
-    /// new id.
+    /// Returns the replication IDs after a promotion to master. `freshId` becomes the current ID, and the old ID
+    /// stays valid up to and including `offset`.
     public ReplicationHistory promotedAt(long offset, ReplicationId freshId) {
         return new ReplicationHistory(freshId, Optional.of(id), offset + 1);
     }
 
-    /// Returns the history of a replica at `offset` after a partial sync under the replication id `upstreamId`.
+    /// Returns a replica's replication IDs after a partial sync at `offset`. If the upstream has a new ID, the
+    /// replica adopts it and keeps the old one as its secondary ID.
     public ReplicationHistory continuedUnder(ReplicationId upstreamId, long offset) {
         return upstreamId.equals(id) ? this : new ReplicationHistory(upstreamId, Optional.of(id), offset + 1);
     }

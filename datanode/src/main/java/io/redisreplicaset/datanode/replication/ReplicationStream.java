@@ -23,8 +23,8 @@ public final class ReplicationStream implements ByteSink {
     /// Smallest block; also the smallest capacity.
     public static final int MIN_BLOCK_BYTES = 16 * 1024;
 
-    /// Block sizes are powers of two up to this limit, which fill the allocator's chunks exactly. Other sizes would
-    /// take up to twice their size.
+    /// The maximum size of a backlog block. Block sizes are powers of two, because other sizes can take up to twice
+    /// their size in Netty's buffer pool.
     private static final int MAX_BLOCK_BYTES = 128 * 1024;
 
     private static final int SHARED_BLOCK_BYTES = 512 * 1024;
@@ -68,9 +68,9 @@ public final class ReplicationStream implements ByteSink {
         capacity(capacityBytes);
     }
 
-    /// Registers a callback that runs before the backlog allocates another block.
+    /// Registers a callback that runs just before the backlog allocates more memory.
     ///
-    /// @param listener may close the cursors of replicas
+    /// @param listener may disconnect replicas and close their cursors
     public void beforeGrowth(Runnable listener) {
         beforeGrowth = listener;
     }
@@ -167,8 +167,8 @@ public final class ReplicationStream implements ByteSink {
         trim();
     }
 
-    /// Appends a large value without copying it, except for the last `capacityBytes`, which stay in the backlog. A
-    /// reference there would keep the whole value in memory after every replica has received it.
+    /// Appends a large value by reference instead of copying it. Only the last `capacityBytes` are copied: they
+    /// remain in the backlog, where a reference would keep the whole value in memory.
     @Override
     public void append(SharedBytes bytes) {
         requireBacklog();
@@ -239,8 +239,8 @@ public final class ReplicationStream implements ByteSink {
         private Cursor(long fromOffset) {
             nextOffset = fromOffset;
             if (head == null) {
-                // The backlog is empty. Give this cursor a block to hold, so that later appends are not freed before it
-                // reads them.
+                // A cursor protects unread data by pinning a block of the backlog. The backlog is empty, so create a
+                // block to pin.
                 addBlock(MIN_BLOCK_BYTES);
             }
             Block candidate = head;

@@ -16,7 +16,7 @@ record OffHeapArgument(
         return Objects.requireNonNull(content, "a discarded argument was read");
     }
 
-    /// The bytes that are missing from the request's buffer.
+    /// The part of the argument that is stored only off-heap: everything after its first `prefixLength` bytes.
     SharedBytes suffix() {
         return bytes().slice(prefixLength, length - prefixLength);
     }

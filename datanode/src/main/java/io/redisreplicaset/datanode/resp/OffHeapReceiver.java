@@ -4,10 +4,11 @@ import io.redisreplicaset.datanode.buffer.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Receives the large arguments of one request after another into [SharedBytes], and holds them until [#clear].
+/// Reads a request's large arguments directly into off-heap memory ([SharedBytes]). They are held until [#clear] is
+/// called for the next request.
 ///
-/// An argument for which there is no memory is read and discarded. The connection stays in sync, so the request can be
-/// answered with an error.
+/// If there is no memory for an argument, its bytes are read and discarded. The client can then get an error reply and
+/// keep its connection.
 final class OffHeapReceiver {
     private final SharedBytes.Source source;
     private List<OffHeapArgument> arguments = List.of();

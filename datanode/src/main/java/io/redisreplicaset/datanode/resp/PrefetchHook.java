@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.resp;
 
 /// A hook for prefetching data for requests shortly before they run. It affects only performance.
 public interface PrefetchHook {
-    /// Prefetches for the first requests in `buffer[from, to)`.
+    /// Loads the keys of the first few requests in `buffer[from, to)` into the CPU cache.
     ///
-    /// @return the index of the first request that was not examined
+    /// @return the buffer position of the first request that was not examined
     int prefetchRequests(byte[] buffer, int from, int to);
 }

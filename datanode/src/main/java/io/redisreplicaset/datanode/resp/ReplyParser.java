@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Intended for connections with few, small replies: an incomplete reply is parsed again from its start when more input
 /// arrives. Attributes are discarded.
 public final class ReplyParser {
-    /// `txt:` before the text of a verbatim string.
+    /// The length of the format prefix of a RESP3 verbatim string, such as `txt:`.
     private static final int VERBATIM_KIND_BYTES = 4;
 
     private byte[] buffer = new byte[1024];
@@ -104,7 +104,8 @@ public final class ReplyParser {
             case '>' -> new RespValue.Push(elements(count(), depth));
             case '|' -> {
                 elements(2 * count(), depth);
-                // Increase the depth, so that the nesting limit stops an endless chain of attributes.
+                // Count each RESP3 attribute as a nesting level, so that an endless series of attributes cannot
+                // overflow the stack.
                 yield read(depth + 1);
             }
             default -> throw new RespProtocolException("expected a RESP type, got '" + (char) (type & 0xFF) + "'");

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// A large argument can be [off the heap][#offHeap], and then has no [#offset]. Only commands that declare support for
 /// that see such a request; the others get a copy from [#onHeap].
 public final class Request {
-    /// Limits an argument's conversion to a String, which takes up to twice the heap and is copied again into messages.
+    /// An argument is truncated to this length when it is converted to a String. This bounds heap usage: a String
+    /// can be twice as large as its bytes, and is copied again into error messages.
     public static final int MAX_TEXT_BYTES = 64 * 1024;
 
     private static final byte[] NOTHING = {};
@@ -80,7 +81,7 @@ public final class Request {
         lengths[count++] = length;
     }
 
-    /// Records where the RESP array is in the buffer, and which of its arguments continue off the heap.
+    /// Records where the request's raw bytes are in the buffer. `large` lists the arguments that are stored off-heap.
     void locate(int offset, int length, boolean canonical, List<OffHeapArgument> large) {
         rawOffset = offset;
         rawLength = length;
@@ -121,8 +122,8 @@ public final class Request {
         return lengths[index];
     }
 
-    /// The start of the request's wire bytes in the buffer. `rawLength` is 0 unless the request is a canonical RESP
-    /// array that is entirely in the buffer.
+    /// Where the request's raw RESP bytes start in the buffer. They are usable only if `rawLength` is not 0, which
+    /// requires a well-formed RESP array with no off-heap arguments.
     public int rawOffset() {
         return rawOffset;
     }
@@ -202,7 +203,8 @@ public final class Request {
         return length;
     }
 
-    /// Writes the RESP array exactly as it arrived. Not for a [detached][#detach] request.
+    /// Writes the request exactly as the client sent it. Do not call this on a copy made by [detach][#detach],
+    /// which lacks the RESP framing.
     public void writeWireBytes(ByteSink sink) {
         int written = rawOffset;
         for (OffHeapArgument argument : offHeapArguments()) {
@@ -214,7 +216,8 @@ public final class Request {
         sink.append(buffer, written, rawOffset + rawLength - written);
     }
 
-    /// A copy that is entirely on the heap. Not for a [detached][#detach] request.
+    /// Returns a copy of the request with all arguments on the Java heap. Do not call this on a copy made by
+    /// [detach][#detach], which lacks the RESP framing.
     public Request onHeap() {
         byte[] copy = new byte[Math.toIntExact(wireLength())];
         writeWireBytes(ByteBuffer.wrap(copy)::put);
@@ -280,7 +283,8 @@ public final class Request {
         return DecimalText.parse(buffer, offsets[index], lengths[index]);
     }
 
-    /// Returns a copy that stays valid after further reads. It shares the off-heap arguments until its [#release].
+    /// Returns a copy that stays valid when the query buffer is reused. Large off-heap arguments are shared instead
+    /// of copied, so the caller must [#release] the copy.
     public Request detach() {
         Request copy = new Request();
         copy.begin(new byte[Math.toIntExact(heapBytes())]);

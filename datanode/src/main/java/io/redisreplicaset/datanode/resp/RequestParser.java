@@ -15,11 +15,12 @@ import java.util.List;
 /// A parser with a [SharedBytes.Source] keeps large arguments out of the caller's buffer. That caller offers all new
 /// bytes to [#divert] first, and calls [#reset] when the connection ends.
 public final class RequestParser {
-    /// The first argument index that may be stored off-heap. The command name and its subcommand or first key
-    /// always stay in the query buffer.
+    /// Large arguments are stored off-heap only from this index on. The first two, which are the command name and
+    /// usually a key or subcommand, always stay in the query buffer.
     private static final int FIRST_OFF_HEAP_INDEX = 2;
 
-    /// The argument array capacity retained between pipelined requests.
+    /// The arrays of argument offsets and lengths are reused for the next request, unless they have grown beyond
+    /// this many entries.
     private static final int KEPT_ARGUMENTS = 1024;
 
     /// The argument array capacity retained while idle. Each slot costs 16 bytes on each of thousands of connections.
@@ -37,8 +38,8 @@ public final class RequestParser {
     private int bulkLength = -1;
     private boolean isInArray;
 
-    /// Whether every line so far ended with CRLF. As in Redis, only lengths delimit arguments, but a request with other
-    /// terminators is not forwarded verbatim, because the receiver may be stricter.
+    /// Whether every line of the request so far ended with CRLF. Like Redis, this parser tolerates other line
+    /// endings. Such a request is re-encoded before it is forwarded, because the receiver may be stricter.
     private boolean isCanonical;
 
     private int consumed;
@@ -46,7 +47,8 @@ public final class RequestParser {
     private final OffHeapReceiver offHeap;
     private final int minOffHeapBytes;
 
-    /// How many bytes of the current large argument go directly to off-heap memory instead of the query buffer.
+    /// How many bytes of the current argument bypass the query buffer. Large arguments are read directly into
+    /// off-heap memory.
     private int divertedLength;
 
     public RequestParser() {
@@ -167,14 +169,16 @@ public final class RequestParser {
         releaseRequest();
     }
 
-    /// Releases the last parsed request, whose memory no limit accounts for. A partly parsed request is kept.
+    /// Frees the memory of the last complete request, which would otherwise linger without counting against any
+    /// client limit. A partly received request is kept.
     public void releaseRequest() {
         request.trim(IDLE_ARGUMENTS);
         if (!isInArray) {
             offHeap.clear();
         }
         int needed = Math.max(IDLE_ARGUMENTS, parsedArguments());
-        // Shrink only if at most half is needed, or an incomplete request would copy the arrays on every read.
+        // Shrink the arrays only if at least half is unused. Otherwise they would shrink and regrow on every read while
+        // a long request arrives.
         if (relativeOffsets.length / 2 >= needed) {
             relativeOffsets = Arrays.copyOf(relativeOffsets, needed);
             relativeLengths = Arrays.copyOf(relativeLengths, needed);
@@ -212,7 +216,8 @@ public final class RequestParser {
         return bulkLength >= minOffHeapBytes && relativeCount >= FIRST_OFF_HEAP_INDEX;
     }
 
-    /// Moves a large argument off-heap once its prefix has arrived, so that a length header alone allocates nothing.
+    /// Switches a large argument to off-heap memory once its first 64 KiB have arrived. Waiting for them stops a
+    /// client from allocating memory just by declaring a huge length.
     private void divertIfLarge(byte[] buffer, int start, int to) {
         int arrived = to - start;
         if (goesOffHeap() && divertedLength == 0 && arrived >= Request.MAX_TEXT_BYTES && arrived < bulkLength) {

@@ -8,7 +8,8 @@ public final class RespLimits {
     /// The maximum number of arguments in a request.
     public static final int MAX_ARGUMENTS = Integer.MAX_VALUE;
 
-    /// Limits for unauthenticated clients, large enough for HELLO and AUTH.
+    /// The most arguments that a client may send in one command before it authenticates. This is enough for HELLO
+    /// and AUTH.
     public static final int MAX_UNAUTHENTICATED_ARGUMENTS = 10;
 
     public static final int MAX_UNAUTHENTICATED_BULK_BYTES = 16 * 1024;

@@ -11,7 +11,7 @@ public final class RespOverflowException extends RuntimeException {
         this.wantedBytes = wantedBytes;
     }
 
-    /// A lower bound on the bytes needed, including the output that preceded the reply.
+    /// The minimum size that the output buffer would have needed for this reply and the earlier ones in it.
     public long wantedBytes() {
         return wantedBytes;
     }

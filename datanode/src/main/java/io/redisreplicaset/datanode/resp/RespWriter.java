@@ -24,7 +24,8 @@ public final class RespWriter {
     /// that has modified data can always reply.
     private static final int SMALL_BYTES = 128;
 
-    /// Headroom for small replies after a maximum-size one, so that each does not copy the buffer again.
+    /// Extra space added when a small reply pushes the buffer past its size limit. Without it, every further small
+    /// reply would copy the whole buffer again.
     private static final int SPARE_BYTES = 1024 * 1024;
 
     private static final int LARGEST_CACHED_LENGTH = 512;
@@ -34,7 +35,8 @@ public final class RespWriter {
     private final int maxBytes;
     private final LongPredicate hasHeap;
 
-    /// The buffer position up to which the current reply counts as small and is exempt from limits.
+    /// The current reply may always grow up to this buffer position, whatever the size limits. This ensures that a
+    /// short reply such as `OK` never fails.
     private long smallEnd = SMALL_BYTES;
 
     /// The current reply fails with an exception if the buffer would have to grow beyond this size.
@@ -101,17 +103,18 @@ public final class RespWriter {
         }
     }
 
-    /// Starts a reply after the existing output. Unless it is small, it fails with a [RespOverflowException] if the
-    /// buffer must grow beyond `bytes` or the writer's own limit.
+    /// Starts a new reply and sets its size limit. Writing throws [RespOverflowException] if the buffer must grow
+    /// beyond `bytes` or this writer's maximum size. Very short replies are always allowed.
     ///
-    /// @param bytes the most output that could be delivered, including earlier replies
+    /// @param bytes the limit for all buffered output, including earlier replies
     public void begin(int bytes) {
         int max = Math.min(maxBytes, bytes);
         smallEnd = (long) length + SMALL_BYTES;
         replyLimitBytes = (int) Math.min(MAX_BYTES, Math.max(max, smallEnd));
     }
 
-    /// Reserves buffer space in advance for a reply that is written after data has been modified.
+    /// Reserves buffer space for a reply. A command calls this before it modifies data, so that its reply cannot
+    /// fail afterwards.
     ///
     /// @throws RespOverflowException if the space is not available
     public void reserve(long bytes) {
@@ -291,8 +294,8 @@ public final class RespWriter {
         putBefore(mark, end);
     }
 
-    /// Inserts a header for `count` pairs at `mark`: a map in RESP3, or an array in RESP2, in which each pair is
-    /// already an array.
+    /// Inserts a header at position `mark` for `count` pairs that are already written. In RESP3 they form a map. In
+    /// RESP2 they form an array, and each pair must have been written as a two-element array.
     public void insertPairsHeader(int mark, int count) {
         int end = length;
         if (protocol == 3) {
@@ -333,7 +336,8 @@ public final class RespWriter {
         endLine();
     }
 
-    /// Moves the bytes written after `end` to `mark`, shifting those in between.
+    /// Moves a header that was just appended at position `end` to position `mark`, in front of the content that it
+    /// describes.
     private void putBefore(int mark, int end) {
         byte[] header = Arrays.copyOfRange(buffer, end, length);
         System.arraycopy(buffer, mark, buffer, mark + header.length, end - mark);
@@ -480,8 +484,8 @@ public final class RespWriter {
                 ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))
                 : Math.min(MAX_BYTES, needed + SPARE_BYTES);
         if (!hasHeap.test(wanted)) {
-            // The heap cannot hold a doubled buffer, so grow by less. Avoid small steps: on a nearly full heap each
-            // costs a full GC.
+            // There is not enough heap to double the buffer, so grow it by about a quarter. Smaller steps would be
+            // slow, because on a nearly full heap each one causes a full GC.
             wanted = Math.min(wanted, needed + Math.max(SPARE_BYTES, needed / 4));
             if (needed > smallEnd && !hasHeap.test(wanted)) {
                 throw new RespOverflowException(needed, buffer.length);

@@ -14,8 +14,8 @@ public record LibraryFunction(String name, @Nullable LuaString description, Set<
         flags = Set.copyOf(flags);
     }
 
-    /// Always true: unlike an EVAL script without a shebang, a function has no legacy mode. With no flags it may
-    /// run any command, but starts only if writes are allowed and memory is available.
+    /// Always true, because a function is treated like an EVAL script that declares its flags in a `#!lua` line.
+    /// With no flags it may run any command, so it starts only if writes are allowed and memory is available.
     @Override
     public boolean isDeclared() {
         return true;

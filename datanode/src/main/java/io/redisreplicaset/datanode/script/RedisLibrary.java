@@ -74,7 +74,8 @@ final class RedisLibrary {
                 .add("REDIS_VERSION_NUM", 0x0007000F);
     }
 
-    /// Adds the legacy compatibility stubs that only EVAL scripts get.
+    /// Adds the stubs that old EVAL scripts may call, such as `redis.replicate_commands`. Function libraries do not
+    /// get them.
     void addForEval(LuaVm machine) {
         table.add("replicate_commands", call -> Call.result(true))
                 .add("breakpoint", call -> Call.result(false))
@@ -177,7 +178,8 @@ final class RedisLibrary {
         return Request.of(words);
     }
 
-    /// Counts the copies of a `redis.call`'s string arguments against the script's memory limit, once per occurrence.
+    /// Counts the string arguments of a `redis.call` against the script's memory limit, because they are copied. A
+    /// string that is passed twice counts twice.
     private static void chargeStrings(Call call) {
         long bytes = 0;
         for (int i = 1; i <= call.count(); i++) {
@@ -208,7 +210,7 @@ final class RedisLibrary {
         if (call.count() != 1 || !(call.get(1) instanceof LuaString text)) {
             return Call.results(error(call.meter(), "ERR wrong number or type of arguments", false));
         }
-        call.meter().charge(3L * text.length()); // three copies: decoded, trimmed, and with the error code
+        call.meter().charge(3L * text.length()); // count the three copies made below against the memory limit
         String given = withoutLineEnd(text.beforeNul());
         String bare = given.startsWith("-") ? given.substring(1) : given;
         return Call.results(error(call.meter(), bare.indexOf(' ') < 0 ? "ERR " + bare : bare, false));

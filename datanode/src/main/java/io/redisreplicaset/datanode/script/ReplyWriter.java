@@ -17,7 +17,8 @@ final class ReplyWriter {
     /// The nesting limit, which bounds the writer's recursion.
     private static final int MAX_LEVELS = 1000;
 
-    /// The number of copies made when a string becomes a single-line reply, for memory accounting.
+    /// How many times a Lua string is copied while it is turned into a status or error reply. Each copy counts
+    /// against the script's memory limit.
     private static final int COPIES_PER_LINE = 5;
 
     private final Meter meter;
@@ -86,8 +87,8 @@ final class ReplyWriter {
         }
     }
 
-    /// Counts a long status or error line against the script's memory limit. Short lines are exempt, so that a
-    /// script that has already run can always reply.
+    /// Counts a long status or error reply against the script's memory limit. Short ones are not counted, so that a
+    /// script that finishes near its limit can still reply.
     private LuaString metered(LuaString line) {
         if (line.length() > LuaString.EXCERPT_BYTES) {
             meter.charge((long) COPIES_PER_LINE * line.length());

@@ -43,7 +43,7 @@ final class Sandbox {
 
     // ------------------------------------------------------------------ restrictions
 
-    /// Makes reading a missing key from the table raise an error.
+    /// Makes the Lua table raise an error, instead of returning nil, when a script reads a key that does not exist.
     void guard(LuaTable table) {
         LuaTable guard = new LuaTable(machine.meter());
         guard.set("__index", new NativeFunction(Sandbox::missingVariable));

@@ -3,11 +3,11 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Listpack;
 
-/// A collection value: list, set, hash, sorted set or stream. This is a short-lived view that a command creates for a
-/// key.
+/// A Redis list, set, hash, sorted set or stream. The object is a short-lived view of off-heap data, which a command
+/// creates to access a key.
 ///
 /// Small collections use a compact encoding such as a listpack. They convert to a hash table or tree as they grow, and
-/// never back. [Holder] updates the key's record when the value moves.
+/// never back. When the value moves in memory, the [Holder] callback updates the key's pointer to it.
 public abstract sealed class CollectionValue permits HashValue, ListValue, SetValue, SortedSetValue, StreamValue {
     /// Notified when a value changes its encoding or moves in off-heap memory, so that its keyspace entry can be
     /// updated.
@@ -19,7 +19,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
         void rootChanged(Encoding encoding, int root);
     }
 
-    /// The estimated overhead of a hash table or tree encoding: per value, and per element.
+    /// The estimated fixed overhead of a collection stored as a hash table or tree. Each element adds `ELEMENT_BYTES`.
     private static final int LARGE_VALUE_BYTES = 4096;
 
     private static final int ELEMENT_BYTES = 64;
@@ -83,8 +83,8 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
         }
     }
 
-    /// Reserves the memory to convert a listpack to a hash table or tree. If that fails, the listpack keeps growing
-    /// until memory is available.
+    /// Reserves the memory needed to convert a listpack to a hash table or tree. Returns false if there is not
+    /// enough. The value then stays a listpack, beyond its usual size limit, until memory is available.
     final boolean reserveForConversion(Listpack listpack) {
         return memory.prepare(LARGE_VALUE_BYTES + 2L * listpack.length() + (long) listpack.size() * ELEMENT_BYTES);
     }
@@ -108,7 +108,8 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
     /// @return whether it is completely freed
     public abstract boolean freeIncrementally();
 
-    /// Call this before adding an element for which the command has reserved no memory. See [Memory#reserveForElement].
+    /// Reserves memory for one more element. Call it before adding the element, unless the command has already
+    /// reserved that memory. See [Memory#reserveForElement].
     public final void reserveElementBytes(long elementBytes) {
         memory.reserveForElement(elementBytes);
     }
@@ -116,7 +117,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
     /// Frees the whole value synchronously. For values that are not stored under a key.
     public final void discard() {
         while (!freeIncrementally()) {
-            // a large value needs several steps
+            // Each call frees only part of a large value, so repeat until all is freed.
         }
     }
 

@@ -58,7 +58,7 @@ public final class ConsumerGroup extends GroupReader {
     public void remove(ConsumerReader consumer) {
         OptionalTree its = pendingOf(consumer.record);
         while (!its.freeIncrementally(CollectionValue.STEP_SIZE, this::forget)) {
-            // each call frees one batch
+            // Each call frees some of the consumer's pending entries, so repeat until none is left.
         }
         consumers.remove(ConsumerReader.NAMED.seekTo(memory, consumer.name()));
         memory.free(consumer.record);
@@ -123,7 +123,8 @@ public final class ConsumerGroup extends GroupReader {
         return entry;
     }
 
-    /// Adds a pending entry without a consumer. An RDB lists the consumers after the group's pending entries.
+    /// Adds a pending entry that belongs to no consumer yet. RDB loading needs this, because the file lists a
+    /// group's pending entries before its consumers.
     PendingEntry add(StreamId id, long deliveredMillis, long deliveries) {
         int entry = memory.allocate(PendingEntry.SIZE);
         long at = memory.at(entry);

@@ -123,7 +123,7 @@ public abstract class ElementIterator {
         ListElements(DataReader data, int root) {
             this.data = data;
             this.listpacks = CountedBTree.iterator(data, root);
-            listpacks.next(); // a list is never empty
+            listpacks.next(); // always succeeds, because a stored list is never empty
             this.container = new ListpackReader(data, listpacks.record(), listpacks.number());
         }
 

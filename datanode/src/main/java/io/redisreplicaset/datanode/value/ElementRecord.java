@@ -77,7 +77,8 @@ final class ElementRecord implements KeyLayout {
         return (flags & HAS_TIME) == 0 ? HashValue.NO_TTL : data.getLong(record + timeOffset(flags));
     }
 
-    /// Returns the predicate that locates a record in a tree sorted by number (score or expiry), then by element bytes.
+    /// Returns the search predicate that finds the element `record` in a B+ tree. The tree is sorted by `number` (a
+    /// score or an expiry time), and then by the element's bytes.
     static SeekPredicate orderOf(Memory memory, int record, long number) {
         long at = memory.at(record);
         long elementAt = LAYOUT.keyAt(memory, at);

@@ -34,7 +34,8 @@ final class ElementTable {
         return slot == 0 ? 0 : table.record(slot);
     }
 
-    /// Adds an element, which must be absent. The caller writes its value into the returned record.
+    /// Adds an element that is not in the table yet, and returns its off-heap reference. Space for the value is
+    /// allocated, but the caller must fill it.
     int add(byte[] element, int offset, int length, int valueLength) {
         int record = ElementRecord.make(memory, length, valueLength);
         memory.copyIn(element, offset, ElementRecord.LAYOUT.keyAt(memory, memory.at(record)), length);
@@ -78,7 +79,7 @@ final class ElementTable {
         memory.free(present);
     }
 
-    /// Removes an element without freeing its record; the caller takes ownership.
+    /// Removes an element from the hash table, but leaves it to the caller to free the element's memory.
     void detach(int record) {
         long at = memory.at(record);
         byte[] element = ElementRecord.element(memory, at);

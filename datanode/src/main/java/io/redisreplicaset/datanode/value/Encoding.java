@@ -38,7 +38,7 @@ public enum Encoding {
     private final String type;
     private final String text;
 
-    /// @param code the value stored in a key's record; must equal the ordinal and be below 16
+    /// @param code the 4-bit number that is stored with each key to identify its encoding; must equal the enum ordinal
     Encoding(int code, String type, String text) {
         this.code = code;
         this.type = type;

@@ -30,7 +30,9 @@ public final class EncodingLimits {
         hashBytes = bytes;
     }
 
-    /// @param entries `set-max-intset-entries`
+    /// Applies the `set-max-intset-entries` setting.
+    ///
+    /// @param entries the maximum number of members in an intset
     public void sets(long entries) {
         numbersOfSet = entries;
     }
@@ -42,7 +44,9 @@ public final class EncodingLimits {
         sortedSetBytes = bytes;
     }
 
-    /// @param size `list-max-listpack-size`
+    /// Sets the size limit of each listpack in a list.
+    ///
+    /// @param size the value of `list-max-listpack-size`
     public void lists(long size) {
         listNodeLimit = size;
     }
@@ -71,7 +75,9 @@ public final class EncodingLimits {
         return streamEntries;
     }
 
-    /// @param listpackBytes the listpack's size including the data being added
+    /// Whether a hash is small enough to stay a listpack.
+    ///
+    /// @param listpackBytes the listpack's size, including the data being added
     boolean packsHash(long fields, long listpackBytes) {
         return fields <= hashFields && listpackBytes <= MAX_LISTPACK_BYTES;
     }

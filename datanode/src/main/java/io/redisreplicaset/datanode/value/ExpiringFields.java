@@ -10,15 +10,17 @@ import io.redisreplicaset.datanode.structure.TreeCursor;
 import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.function.Predicate;
 
-/// The storage of a hash with field TTLs. Other hashes have no overhead for this feature.
+/// Stores a hash in which some fields have a TTL. Other hashes use no memory for this feature.
+///
+/// A small hash is a listpack. A large one is a hash table, plus a tree that sorts the fields by expiry.
 ///
 /// ```
 ///     root:      int slot in the database's index of such hashes | int listpack or table | int tree (with a table)
 ///     listpack:  (field, value, expiry) triples sorted by expiry; fields without a TTL come last, with 0
 ///     table:     as in any large hash; fields with a TTL store their expiry and are also in the tree
 /// ```
-/// The first field of the listpack or tree shows whether any field has expired, and whether any has a TTL. When the
-/// last TTL is removed, the hash reverts to its ordinary encoding.
+/// The earliest expiry comes first, so one read shows whether any field has a TTL or has expired. When the last TTL is
+/// removed, the hash reverts to its ordinary encoding.
 final class ExpiringFields {
     private static final int FIELDS = 4;
     private static final int TREE = 8;
@@ -27,7 +29,8 @@ final class ExpiringFields {
     /// Listpack entries per hash field: name, value and expiry.
     private static final int STRIDE = 3;
 
-    /// Defragmentation cursors below this value refer to the hash table, and the rest to the expiry tree.
+    /// Defragmentation processes the hash table first, then the tree of expiry times. This offset is added to the
+    /// cursor while it is in the tree.
     private static final long IN_TREE = 1L << 32;
 
     private final HashValue hash;
@@ -42,7 +45,8 @@ final class ExpiringFields {
 
     // ------------------------------------------------------------------ the root
 
-    /// Returns the reference of the hash's listpack or table, in live or snapshot data.
+    /// Returns the off-heap reference of the listpack or hash table that holds the hash's fields. Works on both
+    /// live data and a snapshot.
     static int of(DataReader data, int root) {
         return data.getInt(data.at(root) + FIELDS);
     }
@@ -132,7 +136,7 @@ static int treeOf(DataReader data, int root) { return data.getInt(data.at(root) 
             hash.updateRoot(Encoding.SHORT_HASH, listpack.reference());
             before.free();
         } else {
-            hash.updateRoot(Encoding.HASH, of(memory, root)); // the empty tree needs no freeing
+            hash.updateRoot(Encoding.HASH, of(memory, root)); // the expiry tree was freed with its last entry
         }
         memory.free(root);
     }

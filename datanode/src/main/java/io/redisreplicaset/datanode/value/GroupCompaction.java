@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.memory.Memory;
 
 /// Incrementally defragments a consumer group: first its pending entries, then each consumer.
 final class GroupCompaction {
-    /// The defragmentation cursor holds the 1-based consumer index in its high 32 bits, and the position in that
-    /// consumer's pending entries in its low bits.
+    /// The bit position of the consumer number (from 1) in the defragmentation cursor. The bits below it hold the
+    /// position in that consumer's pending entries.
     private static final int CONSUMER_SHIFT = 32;
 
     private static final long MAX_CONSUMERS = 0xFFFF;
@@ -31,7 +31,7 @@ final class GroupCompaction {
         long consumer = from >>> CONSUMER_SHIFT;
         long position = from & 0xFFFF_FFFFL;
         if (consumer > consumers.size()) {
-            return 0; // consumers were deleted since the last step
+            return 0; // done: consumers were deleted, so the cursor is past the last one
         }
         long next = consumer == 0
                 ? pending.compact(position, 1, this::moveEntry)

@@ -137,12 +137,13 @@ public final class HashValue extends CollectionValue {
         }
     }
 
-    /// The hash's slot in the database's index of hashes with field TTLs, as set by [#indexSlot(Memory, int, int)].
+    /// Returns this hash's position in the database's array of all hashes that have field TTLs. [#indexSlot(Memory,
+    /// int, int)] stores it.
     public static int indexSlot(Memory memory, int root) {
         return ExpiringFields.indexSlot(memory, root);
     }
 
-    /// Stores the hash's slot in the database's index of hashes with field TTLs. Requires [#hasTtls].
+    /// Stores this hash's position in the database's array of all hashes that have field TTLs. [#hasTtls] must be true.
     public static void indexSlot(Memory memory, int root, int indexSlot) {
         ExpiringFields.indexSlot(memory, root, indexSlot);
     }

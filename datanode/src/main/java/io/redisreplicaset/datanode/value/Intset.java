@@ -126,7 +126,8 @@ final class Intset {
         return true;
     }
 
-    /// Whether the intset can be changed in place without triggering copy-on-write. If not, reallocating is cheaper.
+    /// Whether the intset can be changed in place without first copying its memory for a running snapshot.
+    /// Allocating a new intset is cheaper than that copy.
     private boolean isFreeToWrite(int size) {
         return memory.isFreeToWrite(start(), HEADER + (long) size * width());
     }

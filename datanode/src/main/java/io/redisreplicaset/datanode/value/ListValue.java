@@ -6,10 +6,10 @@ import io.redisreplicaset.datanode.structure.TreeCursor;
 import io.redisreplicaset.datanode.structure.TreeEnd;
 import java.util.function.ObjIntConsumer;
 
-/// A Redis list: one listpack while it is small, then a tree of listpacks indexed by position.
+/// A Redis list. A small list is one listpack, and a large one is a tree of listpacks indexed by position.
 ///
-/// Listpacks at the head of a long list fill their allocation from the end, so LPUSH moves no element. Each tree entry
-/// stores its listpack's remaining [Listpack#gap] as its number.
+/// In a long list, the head listpack keeps free space before its first element, so LPUSH moves no data. The tree stores
+/// the size of that space ([Listpack#gap]) with each listpack.
 public final class ListValue extends CollectionValue {
     private static final int MAX_LENT_BYTES = 256;
 
@@ -23,7 +23,7 @@ public final class ListValue extends CollectionValue {
     /// Receives list elements.
     @FunctionalInterface
     public interface Visitor {
-        /// @return whether to continue
+        /// @return true to visit the next list element, false to stop
         boolean element(long index, byte[] element);
     }
 
@@ -122,8 +122,8 @@ public final class ListValue extends CollectionValue {
         Listpack full = listpack(cursor);
         full.fit();
         updateEntry(cursor, full);
-        // Preallocate at the full neighbor's size only in a long list, and not if that neighbor holds a single element,
-        // which can be arbitrarily large.
+        // In a long list, allocate the new listpack as large as the one that just filled up. Skip this if that one
+        // holds a single element, which could be huge.
         boolean preallocates = full.size() > 1 && size() >= (long) LONG_LIST_LISTPACKS * full.size();
         int capacityBytes = preallocates ? full.length() : 0;
         if (end == TreeEnd.FIRST) {
@@ -144,8 +144,8 @@ public final class ListValue extends CollectionValue {
         updateRoot(Encoding.LIST, tree.root());
     }
 
-    /// Inserts into the listpack that contains `index` or ends there. If neither has space, the element gets its own
-    /// listpack, splitting the existing one if necessary.
+    /// Inserts an element into a list that has several listpacks. If no listpack at that position has space, the
+    /// element gets a new one. A full listpack is split if `index` falls inside it.
     private void insertIntoTree(CountedBTree tree, long index, byte[] element, int offset, int length) {
         TreeCursor here = tree.at(index);
         boolean isBetween = here.isAtEnd() || here.position() == index;
@@ -215,7 +215,7 @@ public final class ListValue extends CollectionValue {
 
     @FunctionalInterface
     private interface EntryVisitor {
-        /// @return whether to continue
+        /// @return true to visit the next list element, false to stop
         boolean element(long index, Listpack listpack, int at);
     }
 
@@ -343,7 +343,7 @@ public final class ListValue extends CollectionValue {
         long bytes = 0;
         for (TreeCursor cursor = tree().at(0); elements < samples && !cursor.isAtEnd(); cursor.next()) {
             elements += cursor.weight();
-            bytes += memory.sizeFor(listpack(cursor).length()); // ignore preallocation: only head and tail have it
+            bytes += memory.sizeFor(listpack(cursor).length()); // omit spare capacity: only the list's ends have any
         }
         return memory.sizeOf(root()) + (long) ((double) bytes / Math.max(1, elements) * size());
     }

@@ -5,9 +5,10 @@ import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.SeekPredicate;
 import java.util.Arrays;
 
-/// The layout of records that end with a name and are sorted by it: consumer groups and consumers.
+/// Reads and writes the name of a stream consumer or consumer group. The name is the last field of their off-heap data,
+/// and their sort key.
 ///
-/// @param offset the offset of the name's int length, which the name follows
+/// @param offset the byte offset of the name, which is stored as an int length followed by the bytes
 record NamedRecordLayout(int offset) {
     byte[] name(DataReader data, int record) {
         return storedName(data, record).bytes();
@@ -18,7 +19,7 @@ record NamedRecordLayout(int offset) {
         return new StoredBytes.InMemory(data, at + Integer.BYTES, data.getInt(at));
     }
 
-    /// Allocates a record with this name and all other fields zeroed.
+    /// Allocates a consumer or consumer group off-heap, with this name and all other fields zeroed.
     int make(Memory memory, byte[] name) {
         int record = memory.allocate((long) offset + Integer.BYTES + name.length);
         long at = memory.at(record);

@@ -9,10 +9,11 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// An off-heap B+ tree that is allocated only while it has entries, such as a consumer's pending entries list. Its
-/// owner stores the tree's reference, or 0.
+/// An off-heap B+ tree that uses no memory while it is empty. It holds, for example, a stream consumer's pending
+/// entries. The containing structure stores a reference to the tree, which is 0 while it is empty.
 final class OptionalTree {
-    /// The tree's average memory per entry: a number and a reference, allowing for partly filled leaves.
+    /// The average bytes that one entry takes in the tree: its sort key, its data reference, and a share of the
+    /// unused space in the leaves.
     static final int BYTES_PER_ENTRY = 16;
 
     /// The fixed overhead of a non-empty tree: its header and one node.
@@ -20,7 +21,7 @@ final class OptionalTree {
 
     private final Memory memory;
 
-    /// The address that stores the tree's reference. That reference is 0 while the tree is empty.
+    /// The off-heap address of the pointer to this tree. The pointer is 0 while the tree is empty.
     private final long slot;
 
     /// The heap object for accessing the off-heap tree. Created lazily, because the most common lookups read the
@@ -58,20 +59,23 @@ final class OptionalTree {
         return root() == 0 ? 0 : MIN_BYTES;
     }
 
-    /// Returns a cursor at the first entry for which the predicate is false, or at the end; null if the tree is empty.
+    /// Skips the entries for which `order` is true, and returns a cursor at the next position, which may be the
+    /// end. Returns null if the tree is empty.
     @Nullable
     TreeCursor cursor(SeekPredicate order) {
         CountedBTree present = tree();
         return present == null ? null : present.find(order);
     }
 
-    /// Returns the first record for which the predicate is false, or 0 if there is none.
+    /// Skips the entries for which `order` is true, and returns the off-heap reference of the next one, or 0 if
+    /// there is none.
     int firstAfter(SeekPredicate order) {
         TreeCursor cursor = cursor(order);
         return cursor == null || cursor.isAtEnd() ? 0 : cursor.record();
     }
 
-    /// Returns the last record for which the predicate is true, or 0 if there is none.
+    /// Returns the off-heap reference of the last entry before the position that `order` searches for, or 0 if
+    /// there is none.
     int before(SeekPredicate order) {
         TreeCursor cursor = cursor(order);
         return cursor != null && cursor.previous() ? cursor.record() : 0;
@@ -90,10 +94,10 @@ final class OptionalTree {
         return Objects.requireNonNull(tree()).at(position).record();
     }
 
-    /// Moves an entry's data to a new allocation, for defragmentation, and updates this tree. `order` locates the
-    /// entry. The caller must update any other references to it.
+    /// Moves one entry's data to a new allocation, to defragment memory. `order` is the search predicate that finds
+    /// the entry. Only this tree's pointer to the data is updated; the caller must update any others.
     ///
-    /// @return the new reference
+    /// @return the data's new off-heap reference
     int move(SeekPredicate order, int record) {
         TreeCursor cursor = Objects.requireNonNull(cursor(order));
         long number = cursor.number();
@@ -109,7 +113,8 @@ final class OptionalTree {
         Objects.requireNonNull(tree()).add(order, number, record, 1);
     }
 
-    /// Removes the first entry for which the predicate is false. The caller takes ownership of its record.
+    /// Removes the entry that `order` searches for: the first one for which it is false. The caller is responsible
+    /// for freeing the entry's data.
     void remove(SeekPredicate order) {
         Objects.requireNonNull(tree()).remove(order);
         if (size() == 0) {
@@ -136,9 +141,9 @@ final class OptionalTree {
         return true;
     }
 
-    /// Performs one defragmentation step on the tree and its records.
+    /// Defragments the next part of the tree, including the data that its entries point to.
     ///
-    /// @param from the first position: 0, then the result of the previous call
+    /// @param from 0 on the first call, then the result of the previous call
     /// @return the position to continue from, or 0 when done
     long compact(long from, int maxLeaves, IntUnaryOperator move) {
         CountedBTree present = tree();

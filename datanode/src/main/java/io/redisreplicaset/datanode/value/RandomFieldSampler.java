@@ -14,8 +14,8 @@ final class RandomFieldSampler {
     private final IntPredicate isLive;
     private final RandomGenerator random;
 
-    /// The off-heap references of all unexpired fields. Empty until random sampling has hit so many expired fields
-    /// that the hash is scanned.
+    /// The off-heap references of all unexpired hash fields. A full scan fills this array, but only if random picks
+    /// keep hitting expired fields.
     private int[] liveRecords = {};
 
     RandomFieldSampler(ElementTable table, IntPredicate isLive, RandomGenerator random) {

@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.value;
 
 import java.util.Arrays;
 
-/// A range bound in a sorted set. It lies between two members, after all those for which [#isAfter] is true.
+/// One end of a range in a sorted set, such as the min or max of ZRANGEBYSCORE. It is a position between members:
+/// [#isAfter] is true for every member before it.
 public sealed interface RangeBound {
     boolean isAfter(double score, byte[] member);
 

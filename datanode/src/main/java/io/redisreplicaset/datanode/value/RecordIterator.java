@@ -8,8 +8,8 @@ import java.util.NoSuchElementException;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Iterates over the records of an [OptionalTree] in order, in live or snapshot data. The tree must not change
-/// meanwhile.
+/// Iterates over the entries of an off-heap [OptionalTree] in sorted order. Works on both live data and a snapshot. The
+/// tree must not change during the iteration.
 final class RecordIterator<T> implements Iterator<T> {
     private final @Nullable TreeIterator iterator;
     private final IntFunction<T> viewOf;

@@ -22,7 +22,8 @@ public final class SortedSetValue extends CollectionValue {
     private static final int TREE = 4;
     private static final int ROOT_SIZE = 8;
 
-    /// Defragmentation cursors below this value refer to the hash table, and the rest to the tree.
+    /// Defragmentation processes the sorted set's hash table first, then its tree. This offset is added to the
+    /// cursor while it is in the tree.
     private static final long IN_TREE = 1L << 32;
 
     /// Receives members with their scores.

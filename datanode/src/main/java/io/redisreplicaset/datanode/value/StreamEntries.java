@@ -25,7 +25,7 @@ public final class StreamEntries {
     private int entry;
     private StreamId id = StreamId.FIRST;
 
-    /// @param nodes supplies the stream nodes' records in iteration order, then 0
+    /// @param nodes returns the off-heap reference of the next stream node on each call, and 0 after the last one
     StreamEntries(DataReader data, IntSupplier nodes, StreamId min, StreamId max, boolean isBackwards) {
         this.data = data;
         this.nodes = nodes;

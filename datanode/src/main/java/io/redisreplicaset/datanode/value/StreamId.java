@@ -16,7 +16,8 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         return new StreamId(data.getLong(at), data.getLong(at + Long.BYTES));
     }
 
-    /// Writes the id. The caller must have declared the write with `willWrite`, for copy-on-write.
+    /// Writes this id to the off-heap address `at`. The caller must first call `willWrite`, so that a running
+    /// snapshot keeps the old bytes.
     void write(Memory memory, long at) {
         memory.putLong(at, millis);
         memory.putLong(at + Long.BYTES, sequence);

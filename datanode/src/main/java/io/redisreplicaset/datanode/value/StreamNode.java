@@ -17,7 +17,8 @@ public final class StreamNode {
     static final int DELETED = 1;
     static final int HAS_FIRST_FIELDS = 2;
 
-    /// The listpack elements that start each stream entry: the flags and both parts of the id.
+    /// The number of listpack elements in a stream entry's header: the flags, the id's milliseconds and the id's
+    /// sequence.
     static final int HEAD = 3;
 
     private final StreamId base;
@@ -103,7 +104,7 @@ public final class StreamNode {
 
     private int endingWith(int countAt) {
         int at = countAt;
-        long elements = reader.number(countAt); // 0 if no entry precedes: the end of the node's header
+        long elements = reader.number(countAt); // the entry's element count; 0 marks the node's header instead
         for (long i = 0; i < elements; i++) {
             at = reader.previous(at);
         }

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /// A stream's entries: a mutable tree of [StreamNode] listpacks, keyed by base id. Main thread only.
 final class StreamNodeTree {
-    /// The listpack elements in a stream node's header and in one entry, excluding fields and values.
+    /// The number of integers (counts, flags and id parts) that a stream node's header and one entry add to a listpack.
     private static final int MAX_NUMBERS = 8;
 
     private final ValueParts parts;
     private final Memory memory;
     private final OptionalTree tree;
 
-    /// @param slot the address that stores the tree's reference
+    /// @param slot the off-heap address where the stream keeps its pointer to this tree
     StreamNodeTree(ValueParts parts, long slot) {
         this.parts = parts;
         this.memory = parts.memory();
@@ -49,7 +49,8 @@ final class StreamNodeTree {
         return record;
     }
 
-    /// The base id of the first stream node, even if that entry is deleted; null if there are no nodes.
+    /// The id of the entry that started the first stream node, even if it was deleted since. Null if the stream has
+    /// no nodes.
     @Nullable
     StreamId base() {
         int first = tree.first();
@@ -89,7 +90,7 @@ final class StreamNodeTree {
         addNode(id, begun.reference());
     }
 
-    /// Returns an empty batch for encoding one entry and a stream node header.
+    /// Returns an empty buffer of listpack elements, sized for one stream entry plus a stream node's header.
     private ListpackBatch elements(int[] ranges, long bytes) {
         return parts.elements(ranges.length / 2 + MAX_NUMBERS, bytes);
     }
@@ -116,9 +117,9 @@ final class StreamNodeTree {
         return entry.add(StreamNode.HEAD + (hasFirstFields ? count : 2L * count + 1));
     }
 
-    /// Appends a listpack as a new stream node.
+    /// Appends the listpack `packed` as a new stream node.
     ///
-    /// @return the node's record
+    /// @return the new node's off-heap reference
     int addNode(StreamId base, int packed) {
         int record = memory.allocate(StreamNode.RECORD_SIZE);
         base.write(memory, memory.at(record));
@@ -177,6 +178,8 @@ final class StreamNodeTree {
         memory.free(record);
     }
 
+    /// Removes the oldest entries, as XTRIM does.
+    ///
     /// @param length the stream's current length
     /// @return the number of entries removed
     long trim(StreamTrim how, long length) {

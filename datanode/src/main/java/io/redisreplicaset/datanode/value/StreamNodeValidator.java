@@ -43,13 +43,16 @@ final class StreamNodeValidator {
         return isValid && living == 0 && deleted == 0;
     }
 
+    /// Validates the next stream entry and moves past it.
+    ///
     /// @return whether the entry is flagged as deleted
     private boolean skipEntry(long fieldsOfFirst) {
         long flags = number();
         StreamId id = new StreamId(base.millis() + number(), base.sequence() + number());
         boolean isDeleted = (flags & StreamNode.DELETED) != 0;
-        // Each id must exceed the last non-deleted one. This applies to deleted entries too, because trimming uses
-        // their ids. They set no lower bound themselves: after XSETID, lower ids may follow them.
+        // Each id must be greater than that of the last live entry. Deleted entries are checked too, because trimming
+        // reads their ids. But a deleted entry may be followed by a lower id, because XSETID can lower the stream's
+        // last id.
         isValid &= !hasEntry || id.isAfter(last);
         if (!isDeleted) {
             isValid &= !id.isBefore(base);

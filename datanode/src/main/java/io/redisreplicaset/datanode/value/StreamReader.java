@@ -75,8 +75,8 @@ public class StreamReader {
 
     // --- entry counts, for a consumer group's entries-read and lag ---
 
-    /// Whether XDEL deleted an entry at or after `id`, in which case counters cannot give the number of remaining
-    /// entries.
+    /// Whether XDEL has deleted an entry at or after `id`. If so, the number of entries after `id` cannot be
+    /// computed from the stream's counters.
     public boolean hasTombstonesFrom(StreamId id) {
         StreamId tombstone = highestDeletedId();
         return length() > 0

@@ -31,7 +31,7 @@ public record StreamTrim(long max, StreamId min, boolean isApproximate, long lim
         return max != ANY;
     }
 
-    /// Whether trimming is by MAXLEN and `length` already satisfies it.
+    /// Whether a stream with `length` entries is already within MAXLEN. Always false when trimming by MINID.
     boolean isShort(long length) {
         return isByLength() && length <= max;
     }
@@ -45,7 +45,7 @@ public record StreamTrim(long max, StreamId min, boolean isApproximate, long lim
         return last == 0 || node.id(last).isBefore(min);
     }
 
-    /// Whether the stream's first entry is kept, given its id and the stream's current length.
+    /// Whether trimming stops at the entry `id`, when that is the oldest of the `length` entries left in the stream.
     boolean keeps(StreamId id, long length) {
         return isByLength() ? length <= max : !id.isBefore(min);
     }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A Redis stream: entries in id order, and consumer groups. Unlike other types, its key remains when it is empty.
 public final class StreamValue extends CollectionValue {
-    /// The defragmentation cursor's bits from this one up select the part being processed: 0 for the stream's
-    /// entries, otherwise the 1-based index of a consumer group.
+    /// The bit position of the consumer group number in the defragmentation cursor. Groups count from 1, and 0
+    /// stands for the stream's own entries.
     private static final int GROUP_SHIFT = 48;
 
     private static final long MAX_GROUPS = 0x7FFF;
@@ -26,9 +26,10 @@ public final class StreamValue extends CollectionValue {
         return new StreamValue(parts, Encoding.STREAM, root, Holder.DETACHED);
     }
 
-    /// Prefetches the last nodes of several streams into the CPU cache. Reaching each takes five pointer hops.
+    /// Prefetches the last listpack of several streams into the CPU cache, because reaching each one means
+    /// following five pointers.
     ///
-    /// @param references the streams' root references; overwritten
+    /// @param references the streams' off-heap references; this method overwrites the array
     public static void prefetchTails(Memory memory, int[] references, int count) {
         int nonEmpty = 0;
         for (int i = 0; i < count; i++) {
@@ -85,7 +86,8 @@ public final class StreamValue extends CollectionValue {
         return last.next() ? last.id() : StreamId.FIRST;
     }
 
-    /// The base id of the first stream node, even if that entry is deleted; null if there are no nodes.
+    /// The id of the entry that started the first stream node, even if it was deleted since. Null if the stream has
+    /// no nodes.
     public @Nullable StreamId base() {
         return nodes().base();
     }
@@ -192,7 +194,8 @@ public final class StreamValue extends CollectionValue {
         return new ConsumerGroup(memory, added);
     }
 
-    /// Moves a consumer group into a new stream without a key, so that a large group can be freed lazily.
+    /// Removes a consumer group from this stream, and returns a temporary stream that holds only that group. A
+    /// large group can then be freed lazily, like any other value.
     public StreamValue detach(ConsumerGroup group) {
         StreamValue apart = create(parts);
         groups().remove(GroupReader.NAMED.seekTo(memory, group.name()));
@@ -263,7 +266,7 @@ public final class StreamValue extends CollectionValue {
         if (group == 0) {
             next = nodes().compact(from);
         } else if (group > groups.size()) {
-            return 0; // groups were deleted since the last step
+            return 0; // done: consumer groups were deleted, so the cursor is past the last one
         } else {
             next = compactGroup(groups, groups.at(group - 1), from & (1L << GROUP_SHIFT) - 1);
         }

@@ -20,8 +20,8 @@ public record AcceptedSpecStatus(
         @JsonPropertyDescription("The spec, as JSON.") @Required @Size(max = MAX_CHARS)
         String json) {
 
-    /// The size limit of the spec's copy in the status. etcd limits an object to 1.5 MiB, and the resource can hold
-    /// its spec three times: in `spec`, here, and in kubectl's last-applied annotation.
+    /// The maximum length of the spec's JSON copy in the status. Three copies must fit into etcd's limit of 1.5 MiB
+    /// per object: this one, `spec` itself, and kubectl's last-applied annotation.
     static final int MAX_CHARS = 262_144;
 
     /// Sorted keys give every operator process the same JSON, so an unchanged spec causes no status update.
@@ -40,8 +40,8 @@ public record AcceptedSpecStatus(
         }
     }
 
-    /// Returns a copy of the resource with the stored last valid spec and its generation; empty if this release
-    /// cannot read that spec or rejects it.
+    /// Returns a copy of the resource in which the spec and generation are replaced by the last valid ones. Returns
+    /// empty if this operator version finds the saved spec unreadable or invalid.
     public Optional<RedisReplicaSet> applyTo(RedisReplicaSet set) {
         try {
             return Optional.of(set.withSpec(JSON.readValue(json, RedisReplicaSetSpec.class), generation))

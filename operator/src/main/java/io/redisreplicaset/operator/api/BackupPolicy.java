@@ -54,7 +54,9 @@ public record BackupPolicy(
         return keep == null ? DEFAULT_KEEP : keep;
     }
 
-    /// @param policy null if the replica set has no `spec.backup`
+    /// Returns the timeout of one backup attempt.
+    ///
+    /// @param policy the replica set's `spec.backup`, or null to get the default
     public static Duration timeout(@Nullable BackupPolicy policy) {
         Integer seconds = policy == null ? null : policy.timeoutSeconds;
         return seconds == null ? DEFAULT_TIMEOUT : Duration.ofSeconds(seconds);

@@ -60,7 +60,8 @@ public enum ConditionType {
     /// The data nodes have the desired certificate and TLS mode. Present only with TLS.
     @JsonProperty("TlsReady")
     TLS_READY("TlsReady"),
-    /// The replica set replicates from its external source. Present only if a source is involved.
+    /// The replica set is replicating from the external Redis server in `spec.source`. Only replica sets involved
+    /// in such a migration have this condition.
     @JsonProperty("SourceLinked")
     SOURCE_LINKED("SourceLinked"),
 

@@ -59,8 +59,9 @@ public final class ConfigKeys {
             "aclfile",
             "sentinel"));
 
-    /// `spec.config` in CEL. Its values have no single type, which hides the map from the type checker and its size
-    /// from the cost estimate. A rule can therefore look up a key, but cannot iterate.
+    /// The CEL expression that reads `spec.config`. It needs `dyn`, because the type checker cannot see a map with
+    /// mixed value types. The API server cannot estimate the map's size either, so rules may look up keys but not
+    /// loop over them.
     static final String MAP_CEL = "dyn(self).?config";
 
     /// A valid `spec.config` value. It has no control character, which could start a new line in redis.conf, and no

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 
 /// The durability mode: when a write is acknowledged to the client.
 public enum Durability {
-    /// Acknowledge immediately, as Redis does. The isolation timeout bounds the writes lost in a network partition.
+    /// The master acknowledges a write immediately, as Redis does. In a network partition, `isolationTimeoutMillis`
+    /// limits how long it accepts writes that may be lost.
     @JsonProperty("Async")
     ASYNC("Async", "async"),
 

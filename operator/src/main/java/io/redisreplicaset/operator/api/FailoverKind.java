@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /// Why the operator starts a new epoch. An epoch is like a Raft term: each change of master or voters has its own.
 public enum FailoverKind {
-    /// Elects the first master of a replica set, or a new first master after all voters were lost.
+    /// Elects the first master of a new replica set. Also used to start over after all voting nodes have lost their
+    /// disks.
     @JsonProperty("Bootstrap")
     BOOTSTRAP("bootstrap"),
 
@@ -14,8 +15,8 @@ public enum FailoverKind {
     @JsonProperty("Switchover")
     SWITCHOVER("switchover"),
 
-    /// Keeps the master but starts a new epoch (election term), either to change the voters or to overtake an epoch
-    /// in which a node has already voted.
+    /// Re-elects the current master in a new epoch (election term). This either changes which nodes may vote, or
+    /// moves the master past a newer epoch in which some node has already voted.
     @JsonProperty("Voters")
     VOTERS("change of voters");
 
@@ -30,8 +31,8 @@ public enum FailoverKind {
         return words;
     }
 
-    /// Whether a serving master is replaced, which is what users call a failover. Excludes bootstrap, which is slow for
-    /// unrelated reasons, and voter changes.
+    /// Whether this election replaces an existing master, which users call a failover. The first election does not
+    /// count, since it is slow for unrelated reasons. Neither does a change of the voting nodes.
     public boolean replacesMaster() {
         return switch (this) {
             case FAILOVER, SWITCHOVER -> true;

@@ -48,8 +48,8 @@ public record FailoverSpec(
         @Nullable
         Integer busyTimeoutMillis) {
 
-    /// The default of `busyTimeoutMillis`, equal to the data node's built-in one. The CRD schema declares no
-    /// default, because data nodes of earlier releases reject the directive.
+    /// The default of `busyTimeoutMillis`, the same as the data node's own default. It is left out of the CRD
+    /// schema, because older data nodes would reject the setting if it were passed to them.
     public static final int DEFAULT_BUSY_TIMEOUT_MILLIS = 30_000;
 
     /// Creates failover settings that leave `busyTimeoutMillis` at its default.

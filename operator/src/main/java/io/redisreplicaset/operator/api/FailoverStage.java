@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /// The current stage of a failover, switchover, bootstrap or change of voters.
 public enum FailoverStage {
-    /// Switchover only: the master pauses writes while its successor catches up. Nodes may already have voted.
+    /// In a switchover, the master pauses writes while its successor catches up. The status may still show this
+    /// stage after voting has begun.
     @JsonProperty("Pausing")
     PAUSING,
 

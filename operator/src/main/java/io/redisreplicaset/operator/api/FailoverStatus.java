@@ -11,9 +11,11 @@ import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// `status.failover`: the epoch change in progress. It reserves an epoch, so every update carries the resourceVersion.
+/// `status.failover`: the election in progress. Every update checks the resourceVersion, so that two operators cannot
+/// reserve the same epoch (election term).
 ///
-/// A null kind or stage is an unknown value from a newer release: the attempt exists, but its progress is unknown.
+/// `kind` or `stage` is null if a newer release wrote a value that this one does not know. The election then exists,
+/// but its progress is unknown.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FailoverStatus(

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /// How a master behaves when it cannot reach a majority of its replica set.
 public enum Isolation {
-    /// Refuses reads and writes after the isolation timeout, because a successor may have been elected.
+    /// A master that cannot reach a majority refuses reads and writes after `isolationTimeoutMillis`, because a new
+    /// master may have been elected.
     @JsonProperty("CloseWrites")
     CLOSE_WRITES("close-writes"),
 
-    /// Keeps accepting writes. This is the only mode that keeps a replica set of one or two nodes writable.
+    /// The master keeps accepting writes without a majority. A replica set of one or two nodes needs this mode to
+    /// stay writable.
     @JsonProperty("KeepWriting")
     KEEP_WRITING("keep-writing");
 

@@ -12,8 +12,8 @@ public enum NodeRole {
     @JsonProperty("replica")
     REPLICA("replica"),
 
-    /// A former master, or a node that has voted in a later election. It rejects writes until it is promoted or
-    /// assigned a node to replicate from.
+    /// The node rejects writes, because it has stepped down as master or has voted in a new election. This lasts
+    /// until it is promoted or told which node to replicate from.
     @JsonProperty("fenced")
     FENCED("fenced"),
 

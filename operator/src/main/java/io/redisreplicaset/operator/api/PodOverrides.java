@@ -11,7 +11,8 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.podTemplate`. [PodRules] rejects overrides of the parts that the operator owns.
+/// `spec.podTemplate`: the user's additions to the pods, such as sidecars and volumes. [PodRules] rejects any that
+/// conflict with the operator's own settings.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.priorityClassName) || self.priorityClassName.matches('" + NameSyntax.OBJECT_REGEX + "')",

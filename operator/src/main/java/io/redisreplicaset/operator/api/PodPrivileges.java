@@ -47,7 +47,8 @@ final class PodPrivileges {
     private final SpecRules rules;
     private final String entry;
 
-    /// @param entry the field path of the container or volume, for error messages
+    /// @param entry the path of the container or volume to check, as shown in errors, such as
+    ///     `spec.podTemplate.volumes[logs]`
     PodPrivileges(SpecRules rules, String entry) {
         this.rules = rules;
         this.entry = entry;

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [SpecRules] that stops `spec.podTemplate` from overriding the operator's parts of a pod. Only the API
-/// server can validate the rest, so the operator does a dry run before it replaces a data node.
+/// Checks, for [SpecRules], that `spec.podTemplate` overrides nothing that the operator sets in a pod. Only the API
+/// server can find other mistakes, so the operator creates a pod in dry-run mode before replacing one.
 final class PodRules {
     private static final String FIELD = "spec.podTemplate.";
 

@@ -101,8 +101,8 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     /// Internal annotation on a new replica set that is restored from a VolumeSnapshot, until it has a master.
     public static final String RESTORING = GROUP + "/restoring";
 
-    /// CEL: true until the first election. No spec value has taken effect by then, so immutable fields may still
-    /// change.
+    /// A CEL expression that is true until the replica set holds its first election. Until then the spec has had no
+    /// effect, so even immutable fields may be changed.
     static final String NEVER_STARTED_CEL = "oldSelf.?status.?epoch.orValue(0) == 0";
 
     @Serial
@@ -127,8 +127,8 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
         return copy;
     }
 
-    /// Whether a VolumeSnapshot restore is in progress. The annotation must match the UID, so a copy of the resource
-    /// does not restore again and keeps its own volumes.
+    /// Whether this replica set is being restored from a VolumeSnapshot: its `restoring` annotation holds its own
+    /// UID. A copied resource has another UID, so it keeps its volumes and does not restore again.
     public boolean restoresVolumeSnapshot() {
         Map<String, String> annotations = getMetadata().getAnnotations();
         String uid = getMetadata().getUid();

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The desired state of a replica set. [SpecReader] always applies the schema's defaults, even without an API server.
 ///
-/// The operator never writes a spec back, so it can drop fields of a newer release, and use the defaults for a spec
-/// that it cannot parse. In that case `unreadable` holds the parse error, and [SpecRules] rejects the spec.
+/// Unknown fields from a newer release are dropped. A spec that cannot be parsed is replaced by the defaults, with the
+/// error in `unreadable`, and [SpecRules] rejects it. Both are safe because the operator never writes a spec back.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonDeserialize(using = SpecReader.class)
 @ValidationRule(
@@ -294,10 +294,10 @@ public record RedisReplicaSetSpec(
         return SpecReader.DEFAULT_SPEC;
     }
 
-    /// Returns how a partitioned master behaves: as configured, or by default according to the replica count.
+    /// Returns what a master does when it cannot reach a majority.
     ///
-    /// With fewer than three nodes no successor can be elected, so refusing writes would turn one failure into an
-    /// outage.
+    /// By default it refuses writes if the replica set has three or more nodes. A smaller one cannot elect a new
+    /// master, so refusing writes there would turn one failure into an outage.
     public Isolation isolation() {
         if (failover.isolation() != null) {
             return failover.isolation();

@@ -13,10 +13,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The status of a replica set. The write is skipped if the new value equals the old one.
+/// The status of a replica set. The operator writes it only when it has changed.
 ///
-/// The fields from `epoch` to `lastDataLoss`, plus `updatingTo` and `durability`, are the persistent state of the
-/// failover protocol; every update of them carries the resourceVersion. The other fields are informational.
+/// Failover depends on the fields from `epoch` to `lastDataLoss`, and on `updatingTo` and `durability`. Every update of
+/// those checks the resourceVersion. The other fields are informational.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RedisReplicaSetStatus(

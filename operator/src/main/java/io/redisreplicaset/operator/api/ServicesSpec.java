@@ -108,7 +108,8 @@ public record ServicesSpec(
 
     static final String ALIAS_REGEX = "^[a-z]([-a-z0-9]*[a-z0-9])?$";
 
-    /// Suffixes reserved for the generated Services of any replica set.
+    /// Matches the names that a Service alias may not have, because the operator uses these suffixes for its own
+    /// Services.
     static final String RESERVED_ALIAS_REGEX = "^.*-(ro|all|nodes|sentinel)$";
 
     static final String MASTER_TYPE_CEL = "(has(self.master) && has(self.master.type) ? self.master.type : self.type)";
@@ -184,8 +185,8 @@ public record ServicesSpec(
         return service == null || service.type() == null ? type : service.type();
     }
 
-    /// Whether external clients use the `<set>-all` Service, which proxies to the master, because the master's own
-    /// Service is only a ClusterIP.
+    /// Whether clients outside the cluster should connect to the `<set>-all` Service, whose pods forward to the
+    /// master. True if that Service is enabled and the master's own Service is cluster-internal.
     public boolean announcesAllNodes() {
         return allNodes != null && typeOf(master) == ServiceType.CLUSTER_IP;
     }

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.api;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [SpecRules] that is about `spec.source`.
+/// The part of [SpecRules] that validates `spec.source`, the external Redis server to import data from.
 record SourceRules(SpecRules rules) {
     void check(@Nullable SourceSpec source) {
         if (source == null) {

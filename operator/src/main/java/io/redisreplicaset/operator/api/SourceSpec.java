@@ -54,7 +54,7 @@ public record SourceSpec(
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /// `spec.source.tls`.
+    /// `spec.source.tls`: the TLS settings for connecting to the external Redis server being imported.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Tls(
             @JsonPropertyDescription(

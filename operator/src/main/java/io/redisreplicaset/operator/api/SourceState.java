@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /// The state of replication from an external server. Also used as the reason of the `SourceLinked` condition.
 public enum SourceState {
-    /// The replica set already holds data, and ignores the source until the user agrees to discard that data.
+    /// The import from the external server has not started, because it would overwrite the replica set's data. The
+    /// user must first agree to discard that data.
     @JsonProperty("HoldsData")
     HOLDS_DATA("HoldsData"),
 
@@ -17,26 +18,28 @@ public enum SourceState {
     @JsonProperty("Following")
     FOLLOWING("Following"),
 
-    /// Replication from the source fails, and is being retried.
+    /// Replication from the external Redis server is failing, and is being retried.
     @JsonProperty("Failing")
     FAILING("Failing"),
 
-    /// The source may lack data that the replica set holds, so replication is refused.
+    /// The replica set refuses to replicate from the external server, because it could lose data that this server
+    /// lacks.
     @JsonProperty("Diverged")
     DIVERGED("Diverged"),
 
-    /// `spec.source` was removed before the cut-over, the step that moves writes from the external server to this set.
+    /// The user removed `spec.source` before the migration had moved writes from the external server to this
+    /// replica set.
     @JsonProperty("Detached")
     DETACHED("Detached"),
 
     @JsonProperty("CuttingOver")
     CUTTING_OVER("CuttingOver"),
 
-    /// The cut-over is complete: this replica set accepts writes.
+    /// The migration is complete: this replica set now accepts writes in place of the external server.
     @JsonProperty("CutOver")
     CUT_OVER("CutOver"),
 
-    /// Another replica set replicated from this one, and has taken over the writes.
+    /// This replica set was migrated to another one, which has copied its data and now accepts the writes.
     @JsonProperty("Yielded")
     YIELDED("Yielded");
 

@@ -87,7 +87,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
         }
     }
 
-    /// Merges `written` into `base`. Null counts as omitted, as in the API server for fields that are not `nullable`.
+    /// Recursively merges the user's fields (`written`) over the defaults (`base`). A null field keeps its default,
+    /// as the API server does for fields that are not `nullable`.
     private static void overlay(ObjectNode base, ObjectNode written) {
         for (var field : written.properties()) {
             JsonNode value = field.getValue();

@@ -8,7 +8,7 @@ public enum TlsMode {
     /// Plaintext only.
     @JsonProperty("Plain")
     NO,
-    /// Accepts plaintext and TLS; outgoing connections use plaintext.
+    /// The node accepts both plaintext and TLS connections, but uses plaintext to connect to other nodes.
     @JsonProperty("Allowed")
     ALLOWED,
     /// Accepts plaintext and TLS; outgoing connections use TLS.

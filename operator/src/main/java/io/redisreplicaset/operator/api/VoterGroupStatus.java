@@ -18,7 +18,7 @@ public record VoterGroupStatus(
         @Required
         int writeQuorum) {
 
-    /// The voters of a set that has none yet.
+    /// An empty list of voting nodes, for a replica set that has not elected a master yet.
     public static final VoterGroupStatus NONE = new VoterGroupStatus(List.of(), 0);
 
     public VoterGroupStatus {

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/// One voter: a disk id and its data node's name. A node that returns with another disk is not the same voter.
+/// A data node that may vote in elections. It is identified by the id of its disk, so a node that returns with a new
+/// disk is not the same voter.
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record VoterStatus(
         @JsonPropertyDescription("Identity of the node's disk.") @Required @Size(min = 1, max = 40)

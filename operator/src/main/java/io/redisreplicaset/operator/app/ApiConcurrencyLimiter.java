@@ -55,8 +55,8 @@ final class ApiConcurrencyLimiter implements HttpClient {
         }
     }
 
-    /// Selects the semaphore for a request. A PATCH of a replica set gets no failover permit: it only removes an
-    /// annotation, and a webhook may stall it.
+    /// Selects the semaphore that limits this request. A PATCH of a replica set does not use the one reserved for
+    /// failovers, because it only removes an annotation and a webhook may stall it.
     private Semaphore semaphoreFor(String method, String path) {
         boolean isRecord = path.contains("/" + RedisReplicaSet.GROUP + "/")
                 && path.contains("/redisreplicasets/")

@@ -18,7 +18,8 @@ final class ClusterClient {
     /// Few retries, because callers have their own retry logic.
     private static final int REQUEST_RETRIES = 2;
 
-    /// Initial backoff. fabric8 raises it at most 32-fold, so watches reconnect within 1.6 s after any outage.
+    /// The first delay before a broken watch reconnects. The fabric8 client backs off to at most 32 times this
+    /// value, so watches resume within 1.6 s after any outage.
     private static final int WATCH_RECONNECT_MILLIS = 50;
 
     private ClusterClient() {}
@@ -27,7 +28,8 @@ final class ClusterClient {
         return open(withShortTimeouts(new ConfigBuilder().build()));
     }
 
-    /// Replicates fabric8's client builder, which has no hook to wrap the HTTP client.
+    /// Creates the Kubernetes client without fabric8's builder, which offers no way to wrap the HTTP client in a
+    /// concurrency limiter.
     static KubernetesClient open(Config config) {
         return new KubernetesClientImpl(
                 new ApiConcurrencyLimiter(

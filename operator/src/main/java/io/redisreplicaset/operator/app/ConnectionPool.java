@@ -20,12 +20,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The connections to the API server, replaced as a whole when they have died without a reset.
+/// Holds the connections to the API server, and replaces them all if they die silently, without a TCP reset.
 ///
-/// The JDK's client sends all requests over one HTTP/2 connection, never pings it, and keeps it after a timeout. So
-/// when a request waits and nothing is answered, the API server is probed on the present connections and on new ones.
-/// If only the new ones answer, they take over, and waiting requests fail and are retried. A slow API server answers
-/// on both or on neither.
+/// The JDK's client cannot detect this: it uses one HTTP/2 connection, never pings it, and keeps it after a timeout. So
+/// when responses stop, this class probes the API server over both the old connections and new ones. If only the new
+/// ones work, they take over, and waiting requests fail and are retried. An API server that is merely slow answers on
+/// both or on neither.
 final class ConnectionPool {
     private static final Duration SUSPECT_AFTER = Duration.ofSeconds(1);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(300);
@@ -81,7 +81,7 @@ final class ConnectionPool {
             return;
         }
         try {
-            // Probe /livez without credentials: even a 401 proves that the connection is alive.
+            // Send the probe to /livez without credentials. Even a 401 response proves that the connection works.
             probe(
                     HttpRequest.newBuilder(uri.resolve("/livez"))
                             .timeout(PROBE_TIMEOUT)
@@ -111,7 +111,8 @@ final class ConnectionPool {
             } while (!answered.await(PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     && isSilent.getAsBoolean()
                     && !waiting.isDone());
-            // Give the old connections one more interval: an API server that was only slow answers on them too.
+            // Wait once more before replacing the old connections. If the API server was only slow, it now answers on
+            // them too.
             Thread.sleep(PROBE_INTERVAL);
             if (answered.getCount() == 0 && isSilent.getAsBoolean()) {
                 LOG.warn("the API server answers only on new connections: replacing the old ones");

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Leader election on a Lease. The holder reconciles, and the other operators stand by.
+/// Elects a leader among the operator pods through a Lease. The leader reconciles, and the others stand by.
 ///
-/// The lease prevents duplicate work and is not needed for safety: two coordinators share the record. So a standby may
-/// take it early ([LeaseRule]), and a leader that loses it becomes a standby instead of exiting. The framework's
-/// elector allows neither. The holder's name is that of the pod, so a restarted container leads again at once.
+/// The Lease only prevents duplicate work. Two active operators are safe, because they share the failover state in the
+/// resource's status. So a standby may take the Lease before it expires ([LeaseRule]), and a leader that loses it
+/// stands by instead of exiting. The Operator SDK's leader election allows neither.
+///
+/// The Lease is held under the pod's name, so a restarted container leads again at once.
 final class LeaderElectionConfig implements AutoCloseable {
     private static final int LEASE_SECONDS = 8;
 
@@ -39,7 +41,8 @@ final class LeaderElectionConfig implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionConfig.class);
 
-    /// The operator's callbacks for leader election: how urgently it needs the Lease, and when it gains or loses it.
+    /// Connects leader election to the operator. The operator reports how urgently it needs the Lease, and is
+    /// notified when it gains or loses leadership.
     interface Candidate {
         Takeover takeover();
 
@@ -61,7 +64,7 @@ final class LeaderElectionConfig implements AutoCloseable {
     private boolean wasLeading;
     private String lastFailure = "";
 
-    /// @param clock must be monotonic
+    /// @param clock measures the Lease's timeouts, so it must be monotonic
     LeaderElectionConfig(KubernetesClient client, String name, String namespace, String identity, InstantSource clock) {
         this.client = client;
         this.name = name;
@@ -98,7 +101,8 @@ final class LeaderElectionConfig implements AutoCloseable {
             if (won.isEmpty()) {
                 leadsUntil = Instant.MIN;
             }
-            // Report lost leadership even if a late renewal succeeded: reconciles were skipped after the deadline.
+            // If the renewal deadline has passed, report a loss of leadership even if the Lease was renewed just now.
+            // The operator has skipped reconciles since that deadline.
             noteLoss(candidate);
             won.ifPresent(why -> lead(candidate, why));
             return leads();
@@ -135,7 +139,9 @@ final class LeaderElectionConfig implements AutoCloseable {
         }
     }
 
-    /// @return why this process holds the lease now, or empty if another one does
+    /// Tries to acquire or renew the Lease.
+    ///
+    /// @return the reason why this process could take it, for the log; empty if another process holds it
     private Optional<String> acquire(Takeover takeover) {
         Lease present = read();
         LeaseSpec held = specOf(present);

@@ -16,8 +16,8 @@ final class LeaseRule {
     /// The holder counts as unresponsive after this long without a renewal. It normally renews every second.
     static final Duration SILENT_AFTER = Duration.ofSeconds(2);
 
-    /// After losing the lease, a process does not take it from a live holder for this long. Otherwise two operators
-    /// that both cannot carry out a failover would swap it every second.
+    /// After losing the Lease, an operator waits this long before taking it from a holder that still renews it.
+    /// Otherwise, if neither can start a needed failover, they would take it from each other every second.
     static final Duration COOLDOWN = Duration.ofSeconds(10);
 
     private final String identity;
@@ -29,8 +29,10 @@ final class LeaseRule {
         this.identity = identity;
     }
 
-    /// @param lease as it was just read
-    /// @return why the lease may be written, or empty if it is left to its holder
+    /// Decides whether this process may take or renew the Lease.
+    ///
+    /// @param lease the Lease as just read from the API server
+    /// @return the reason why it may, or empty if the current holder keeps the Lease
     Optional<String> claim(LeaseSpec lease, Takeover takeover, Instant now) {
         String holder = Objects.requireNonNullElse(lease.getHolderIdentity(), "");
         if (!lease.equals(seen)) {

@@ -52,8 +52,8 @@ final class OperatorProcess implements AutoCloseable {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         metrics = new OperatorMetrics(registry);
         bindJvm(registry);
-        // Add a random suffix to the pod name: votes are granted to one operator process, and a restarted operator must
-        // not reuse them.
+        // Give this operator process a unique id. In a failover, data nodes grant their votes to that id. The random
+        // suffix stops a restarted operator from reusing old votes.
         String coordinator = pod + "-"
                 + HexFormat.of().toHexDigits(RandomGenerator.getDefault().nextInt());
         recorder = new EventRecorder(client, coordinator, metrics, InstantSource.system());

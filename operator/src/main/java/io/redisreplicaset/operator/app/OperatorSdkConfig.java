@@ -28,15 +28,16 @@ final class OperatorSdkConfig {
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(15);
     private static final double RETRY_FACTOR = 1.5;
 
-    /// The rate limit guards against a reconcile hot loop. A failover takes only one reconcile.
+    /// The window of the rate limit that stops reconciles from looping. The limit does not slow a failover, which
+    /// runs within one reconcile.
     private static final Duration RATE_PERIOD = Duration.ofMillis(500);
 
     private static final int RECONCILES_PER_PERIOD = 30;
 
     private OperatorSdkConfig() {}
 
-    /// Applies the SDK's global settings. Its leader election stays off, because it would keep a standby from
-    /// observing the sets; [LeaderElectionConfig] is used instead.
+    /// Applies the Operator SDK's global settings. [LeaderElectionConfig] replaces the SDK's leader election, which
+    /// would stop a standby operator from watching the replica sets.
     static void configure(ConfigurationServiceOverrider configuration, KubernetesClient client) {
         configuration
                 .withKubernetesClient(client)
@@ -45,7 +46,8 @@ final class OperatorSdkConfig {
                 // Reconciles block, so each gets a thread and a slow one delays no other.
                 .withExecutorService(Executors.newVirtualThreadPerTaskExecutor())
                 .withReconciliationTerminationTimeout(TERMINATION_TIMEOUT)
-                // Cached objects are never mutated. Cloning through JSON would also lose a spec's parse errors.
+                // Do not clone cached resources, since the operator never modifies them. The SDK clones through JSON,
+                // which would drop the parse errors stored in a spec.
                 .withResourceCloner(new SameObject())
                 .withUseSSAToPatchPrimaryResource(false)
                 // Wait out API server failures at startup. No reconcile runs before the caches are synced.

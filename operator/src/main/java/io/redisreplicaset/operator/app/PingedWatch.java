@@ -29,7 +29,7 @@ final class PingedWatch implements WebSocket.Listener {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile @Nullable WebSocket socket;
 
-    /// @param open the shared set of open watches; this watch adds itself when it opens and removes itself when it ends
+    /// @param open all open watches, shared with the connection pool; this watch is listed there while it is open
     PingedWatch(String path, WebSocket.Listener informer, Set<PingedWatch> open) {
         this.path = path;
         this.informer = informer;

@@ -18,7 +18,8 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/// The adapter that puts a [ConnectionPool] under fabric8, which takes a JDK client only from a builder.
+/// A JDK `HttpClient` that sends its requests through a [ConnectionPool]. It comes with its own builder, because the
+/// fabric8 Kubernetes client accepts a JDK client only that way.
 final class SupervisedHttpClient extends HttpClient {
     private final ConnectionPool pool;
 

@@ -9,8 +9,8 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
-/// A 503 response without its `Retry-After`. An API server that is starting asks for a pause of several seconds, which
-/// fabric8 would wait out in the middle of a failover. A 429, which signals overload, keeps its header.
+/// Hides the `Retry-After` header of a 503 response. A starting API server asks clients to wait several seconds, and
+/// the fabric8 client would obey even during a failover. A 429 response keeps the header, because it signals overload.
 record WithoutRetryAfter<T>(HttpResponse<T> real) implements HttpResponse<T> {
     static <T> HttpResponse<T> ifUnavailable(HttpResponse<T> response) {
         return response.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE

@@ -19,8 +19,10 @@ import java.util.Set;
 /// @param lastGood when the newest completed backup started
 /// @param overdueAt when the next successful backup becomes overdue; empty without a schedule
 public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
-    /// @param schedule the policy's cron schedule; empty if it is missing or invalid
-    /// @param backups all backups that refer to the replica set
+    /// Evaluates whether a replica set's backups succeed on time.
+    ///
+    /// @param schedule the parsed `spec.backup.schedule`; empty if it is missing or invalid
+    /// @param backups all backup resources that name this replica set
     public static BackupHealth of(
             RedisReplicaSet set,
             BackupPolicy policy,

@@ -37,7 +37,10 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     /// The label that Velero adds to every object that it restores.
     private static final String VELERO_RESTORE_LABEL = "velero.io/restore-name";
 
-    /// @param job the state of the last attempt's Job, or of the deletion Job if the backup is expiring
+    /// Decides what to do next for this backup.
+    ///
+    /// @param job the state of the backup's latest Job, which takes the backup or, once it has expired, deletes its
+    ///     files
     public BackupStep next(JobOutcome job) {
         return ofEarlierRun().orElseGet(() -> advance(job));
     }
@@ -70,7 +73,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
 
     private BackupStep advance(JobOutcome job) {
         return switch (status().phase()) {
-            // A null phase with attempts is an unknown phase from a newer release: leave the backup alone.
+            // The phase is null for a new backup, and for a value that only a newer release knows. Start a new backup,
+            // but leave one alone that has already been tried.
             case null -> status().attempts() == 0 ? begin() : new BackupStep.Rest();
             case PENDING -> status().attempts() > 0 && !hasLasted(RETRY_DELAY) ? new BackupStep.Wait() : begin();
             case RUNNING -> follow(job);
@@ -105,8 +109,9 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 begun.in(BackupPhase.RUNNING, runningMessage(begun), now), Optional.of(Reason.BACKUP_STARTED));
     }
 
-    /// Whether the first full sync from the external source is pending; lag is reported only after it. Empty backups
-    /// taken before then would count as successful, and retention would delete useful ones.
+    /// Whether the replica set is importing from an external server and has not finished the first full sync. Until
+    /// then it reports no lag. A backup taken now would be empty but count as successful, so retention could delete
+    /// a useful one.
     private static boolean awaitsFullSync(@Nullable SourceStatus source) {
         return source != null
                 && source.lagSeconds() == null
@@ -115,7 +120,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                         || source.state() == SourceState.FAILING);
     }
 
-    /// Picks the node to back up: a synced replica, preferably not the previous attempt's, or else the master.
+    /// Picks the node to back up: a synced replica, or the master if there is none. A retry prefers a different
+    /// replica than last time.
     private Optional<String> source(RedisReplicaSetStatus ofSet) {
         boolean hasMaster = ofSet.failover() == null
                 && ofSet.nodes().stream()
@@ -127,7 +133,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 .filter(node -> node.role() == NodeRole.REPLICA && node.linkStatus() == LinkStatus.UP)
                 .filter(node -> node.ready() && node.intact())
                 .map(DataNodeStatus::name)
-                // Prefer the last node: it is a leaf in a chain or tree, and the last choice in an election.
+                // Prefer the replica with the highest ordinal. No other replica replicates from it, and it is the least
+                // likely to be elected master.
                 .max(Comparator.comparing((String name) -> !name.equals(status().node()))
                         .thenComparing(name -> name))
                 .or(() -> Optional.ofNullable(ofSet.master()));
@@ -181,10 +188,11 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 status().attempts() == 0 ? new BackupStep.Forget() : new BackupStep.StartRemoving();
             case JobOutcome.UnderWay _ -> new BackupStep.Wait();
             case JobOutcome.Succeeded _ -> new BackupStep.Forget();
-            // Cleanup after a failed upload usually fails for the same reason. Delete the backup resource anyway, or
-            // such resources would pile up.
+            // Both the upload and its cleanup have failed, usually for the same reason. Delete the backup resource
+            // anyway, so that failed backups do not pile up.
             case JobOutcome.Failed _ when status().path() == null -> new BackupStep.Forget();
-            // The failed Job is deleted after a while and then re-created, which retries the deletion.
+            // Only report the failure. Kubernetes removes the failed Job after its TTL, and the operator then retries
+            // with a new one.
             case JobOutcome.Failed(String why) -> notRemoved(why);
             case JobOutcome.Refused(String why) -> notRemoved(why);
         };

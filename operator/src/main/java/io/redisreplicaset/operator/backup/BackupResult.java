@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The final status of a backup, repeated in an annotation. Backup tools restore annotations and drop the status, and
-/// a backup without a status would run again.
+/// A copy of a backup's final status, kept in an annotation. Tools such as Velero restore annotations but drop the
+/// status. Without this copy, a restored backup resource would run again.
 ///
-/// @param name of the backup. A manifest that is reused under another name requests a new backup
-/// @param uid of the object that ran
+/// @param name the backup's name; the copy is ignored on a resource with another name, which runs as a new backup
+/// @param uid the UID of the resource that took the backup
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record BackupResult(
         @Nullable String name,
@@ -27,7 +27,8 @@ public record BackupResult(
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
-    /// Returns the result annotation to add, or empty if the status is not final or is already recorded.
+    /// Returns the backup's final status as JSON, to be saved in an annotation. Returns empty if the backup has not
+    /// finished or already has that annotation.
     public static Optional<String> missing(RedisReplicaSetBackup backup, BackupStatus status) {
         if (!isFinal(status) || finalStatus(backup).isPresent()) {
             return Optional.empty();
@@ -44,7 +45,8 @@ public record BackupResult(
         return on(backup).map(BackupResult::status).filter(BackupResult::isFinal);
     }
 
-    /// Whether this resource is a restored copy of the backup that wrote the file: its annotation has another UID.
+    /// Whether this backup resource was re-created, for example by Velero. Its result annotation then holds the
+    /// original resource's UID, not its own.
     static boolean isRestored(RedisReplicaSetBackup backup) {
         return on(backup)
                 .filter(result -> !backup.getMetadata().getUid().equals(result.uid()))

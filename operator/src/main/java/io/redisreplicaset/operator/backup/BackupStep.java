@@ -13,13 +13,15 @@ public sealed interface BackupStep {
     /// Reconcile the backup again soon.
     record Wait() implements BackupStep {}
 
-    /// Update the status by compare-and-swap, then emit an Event with `reason` and the status message.
+    /// Write the backup's new status, provided that the resource has not changed. Then, if there is a `reason`,
+    /// emit an Event with the status message.
     record Write(BackupStatus status, Optional<Reason> reason) implements BackupStep {}
 
-    /// Create the Job that takes and uploads the RDB snapshot, for the attempt number in the backup's status.
+    /// Create the Job that takes an RDB snapshot and uploads it. Each try has its own Job, numbered by
+    /// `status.attempts`.
     record StartSaving(RedisReplicaSet set) implements BackupStep {}
 
-    /// Create the Job that deletes the files of all attempts.
+    /// Create the Job that deletes this backup's files, including any left by failed tries.
     record StartRemoving() implements BackupStep {}
 
     /// Delete the backup resource: no backup file remains in the store.

@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface JobOutcome {
     record Absent() implements JobOutcome {}
 
-    /// @param obstacle why the Job's pod cannot start, if known
+    /// The Job has not finished yet.
+    ///
+    /// @param obstacle why its pod cannot start, if known
     record UnderWay(Optional<String> obstacle) implements JobOutcome {}
 
-    /// The API server rejects the Job's pod. The Job controller retries until the Job's deadline.
+    /// The API server refuses to create the Job's pod. Kubernetes keeps retrying until the Job's deadline.
     record Refused(String why) implements JobOutcome {}
 
     record Succeeded(String terminationMessage) implements JobOutcome {}
@@ -82,8 +84,8 @@ public sealed interface JobOutcome {
                 .findFirst();
     }
 
-    /// Explains why a Job has no pod. Empty until `startTime` is set, which the Job controller does after it first
-    /// tries to create one.
+    /// Returns a message with the likely reasons why the Job has no pod. Returns empty while the Job has no
+    /// `startTime`, because Kubernetes has not tried to create a pod yet.
     private static Optional<String> missingPod(Job job) {
         return Optional.ofNullable(job.getStatus())
                 .map(JobStatus::getStartTime)

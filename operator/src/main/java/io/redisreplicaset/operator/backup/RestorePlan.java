@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Whether to restore a replica set, and from which file.
+/// Decides whether a new replica set is restored from a backup, and from which file.
 ///
-/// Only the first data node downloads the backup, before its server starts. Only that node may be elected
-/// (`BootstrapElection`), and the others get the data by a normal full sync.
+/// Only the first data node downloads the backup, before its server starts. That node must become the first master (see
+/// `BootstrapElection`). The others get the data from it by a normal full sync.
 public sealed interface RestorePlan {
     /// No restore: none is requested, or the replica set has already started or reuses retained PVCs.
     record Nothing() implements RestorePlan {}
@@ -28,8 +28,8 @@ public sealed interface RestorePlan {
 
     record From(RestoreContainer.Source source) implements RestorePlan {}
 
-    /// Whether the replica set is or was bootstrapped from a backup. Only retained PVCs take precedence over the
-    /// backup.
+    /// Whether the replica set gets its initial data from the backup in `spec.bootstrap`. This stays true after the
+    /// restore. It is false if the replica set reuses an earlier one's PVCs, whose data takes precedence.
     static boolean isWanted(RedisReplicaSet set) {
         return set.getSpec().bootstrap() != null
                 && (!set.getSpec().persistence().enabled()
@@ -44,7 +44,9 @@ public sealed interface RestorePlan {
                 .isPresent();
     }
 
-    /// @param status the latest known status of the replica set
+    /// Decides which backup, if any, to restore into the replica set.
+    ///
+    /// @param status the replica set's latest known status
     /// @param backups looks up a backup by name in the replica set's namespace
     static RestorePlan of(
             RedisReplicaSet set,

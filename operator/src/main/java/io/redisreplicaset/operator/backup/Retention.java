@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Selects the scheduled backups to delete. Retention is by count, not age: a completed backup is deleted only when
-/// enough newer ones have completed, however long backups have been failing.
+/// Selects the scheduled backups to delete. Age does not matter: a completed backup is deleted only when enough newer
+/// ones have completed.
 ///
-/// A flushed replica set still produces valid but useless backups. The last backup from before the data shrank is
-/// therefore kept as well, until a retained backup reaches 1/10 of its size.
+/// An old backup is also kept while it is more than 10 times as large as every newer one that is kept. Otherwise, after
+/// a FLUSHALL, valid but empty backups would push out the last useful one.
 public final class Retention {
     /// How many failed backups are kept for diagnosis.
     static final int FAILED_KEPT = 3;
@@ -28,7 +28,9 @@ public final class Retention {
 
     private Retention() {}
 
-    /// @param backups all backups that refer to the replica set
+    /// Returns the backups that the retention policy no longer keeps.
+    ///
+    /// @param backups all backup resources that name this replica set
     public static List<RedisReplicaSetBackup> surplus(RedisReplicaSet set, List<RedisReplicaSetBackup> backups) {
         BackupPolicy policy = set.getSpec().backup();
         if (policy == null) {
@@ -61,7 +63,8 @@ public final class Retention {
         return toDelete.stream();
     }
 
-    /// The time to sort by. A restored resource uses `startedAt`, because its creation time is newer than its data.
+    /// Returns the time by which backups are sorted, normally the resource's creation time. A resource re-created
+    /// by a tool such as Velero is newer than its data, so it uses `startedAt` instead.
     private static Instant requestedAt(RedisReplicaSetBackup backup) {
         return BackupResult.isRestored(backup)
                 ? Objects.requireNonNullElse(backup.getStatus().startedAt(), Instant.EPOCH)

@@ -17,8 +17,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/// The cron schedule of backups. It needs no state, because a backup is named after its scheduled time: two operators
-/// create the same backup, and only the latest missed run is caught up.
+/// The cron schedule of backups. It keeps no state: each backup is named after its scheduled time, so even two
+/// operators cannot create it twice. If several runs were missed, only the latest is made up.
 public final class Schedule {
     /// Label on a scheduled backup, with the replica set's UID as its value. Retention ignores backups without it.
     public static final String LABEL = RedisReplicaSet.GROUP + "/scheduled-by";
@@ -39,7 +39,8 @@ public final class Schedule {
             return Optional.of(new Schedule(ExecutionTime.forCron(parser.parse(cron))))
                     .filter(schedule -> schedule.after(Instant.EPOCH).isPresent());
         } catch (RuntimeException _) {
-            // Catch anything that the parser throws on user input, because the same reconcile also runs failovers.
+            // Treat any parser exception as an invalid schedule. A bad cron expression must not abort the reconcile,
+            // which also handles failovers.
             return Optional.empty();
         }
     }

@@ -22,13 +22,15 @@ import org.slf4j.LoggerFactory;
 /// A duplicate of an action in flight is skipped. So is a duplicate of one that just finished, because its effect may
 /// not have been observed yet.
 final class ActionRunner {
-    /// The cooldown before an action may repeat, if its effect shows up asynchronously and not in its reply.
+    /// The minimum delay before repeating an action whose effect takes time to become visible, such as creating a pod.
     private static final Duration COOLDOWN = Duration.ofMillis(100);
 
-    /// An action running for this long is reported as hanging, and no longer delays the status update.
+    /// After this long, a running action is reported as hanging. The operator then updates the status without
+    /// waiting for it.
     static final Duration SLOW = Duration.ofSeconds(5);
 
-    /// The longest backoff of a refused creation or deletion. Actions that route clients do not back off.
+    /// The maximum delay between retries of a failed pod creation or deletion. Other actions, such as routing
+    /// clients to the master, retry at a fixed interval.
     static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
     /// @param times how often in a row the action has failed
@@ -48,10 +50,10 @@ final class ActionRunner {
     private final Map<Action, Failure> failures = new HashMap<>();
     private final Map<Action, Instant> cooldownUntil = new HashMap<>();
 
-    /// @param wakeup called on an action's thread when it ends, before [#isIdle] reflects that; must not call this
-    ///     object
+    /// @param wakeup called on an action's thread when the action ends, before [#isIdle] can return true; must not
+    ///     call back into this runner
     /// @param onSuccess called for each successful action
-    /// @param executor runs the actions; a same-thread executor makes [#begin] synchronous
+    /// @param executor runs the actions; if it uses the calling thread, [#begin] blocks until the action ends
     ActionRunner(
             String coordinator,
             SetRuntime runtime,
@@ -87,12 +89,13 @@ final class ActionRunner {
         executor.execute(() -> run(action));
     }
 
-    /// Whether no action is in flight, apart from slow ones.
+    /// Whether all actions have finished. An action that has run for longer than `SLOW` is ignored.
     synchronized boolean isIdle() {
         return inFlight.values().stream().noneMatch(clock.instant()::isBefore);
     }
 
-    /// Returns a message for each of these actions that failed or hangs, and forgets the failures of all others.
+    /// Returns an error message for each action in `wanted` that has failed or is hanging. Failures of actions that
+    /// are no longer wanted are forgotten.
     synchronized List<String> failuresOf(List<Action> wanted) {
         failures.keySet().retainAll(wanted);
         List<String> messages = new ArrayList<>();
@@ -107,7 +110,8 @@ final class ActionRunner {
         return messages;
     }
 
-    /// Returns the next time that a cooldown ends or a running action counts as slow; empty if there is none.
+    /// Returns when to check the actions again: the next time that one may be repeated, or has run long enough to
+    /// count as hanging. Empty if neither is pending.
     synchronized Optional<Instant> nextAwake() {
         Instant now = clock.instant();
         cooldownUntil.values().removeIf(until -> !until.isAfter(now));
@@ -136,7 +140,8 @@ final class ActionRunner {
                 if (cooldown.isPositive()) {
                     cooldownUntil.put(action, clock.instant().plus(cooldown));
                 }
-                // Signal under the lock, so that no thread sees the runner idle before the wakeup is sent.
+                // Wake the reconcile loop while holding the lock. Otherwise it could see that all actions have
+                // finished, but no signal to process their results.
                 wakeup.run();
             }
         }
@@ -159,7 +164,9 @@ final class ActionRunner {
         return Deadlines.doubled(Deadlines.COMMAND_RETRY, backsOff ? before.times() : 0, MAX_BACKOFF);
     }
 
-    /// @return the cooldown before the same action may run again
+    /// Executes one action.
+    ///
+    /// @return how long to wait before the same action may run again
     private Duration perform(Action action) {
         return switch (action) {
             case Action.Fence fence ->

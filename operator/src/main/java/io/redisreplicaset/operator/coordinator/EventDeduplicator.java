@@ -14,21 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Deduplicates Events. The failover state machine repeats an Event at every step while its cause lasts; this class
-/// passes it on once, and again every 30 s.
+/// Suppresses repeated Kubernetes Events. The failover state machine reports a problem at every step for as long as it
+/// lasts. This class emits the Event once, and then every 30 s.
 ///
-/// Each step lists all current states, so a missing Event means that its state has ended, and the same Event in
-/// consecutive steps is one lasting state, however far apart they are. One-time Events must bypass this class.
+/// A problem counts as ongoing until a step no longer reports it, however much time passes between steps. One-time
+/// Events must bypass this class.
 final class EventDeduplicator {
     private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(30);
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
-    /// A problem that recurs within this time after it ended is flapping, and causes no new Event.
+    /// A problem must be gone for this long to count as over. If it returns sooner, no new Event is emitted.
     private static final Duration OVER_AFTER = Duration.ofSeconds(2);
 
     private static final int MAX_REMEMBERED = 256;
 
-    /// Reasons for ongoing states. They are deduplicated by reason and node, because counts in the message may change.
+    /// The Event reasons that describe an ongoing condition. Two such Events are duplicates if reason and node
+    /// match. The message is ignored, because numbers in it may change.
     private static final Set<Reason> STATES = Set.of(
             Reason.MASTER_SUSPECTED,
             Reason.FAILOVER_BLOCKED,
@@ -40,31 +41,38 @@ final class EventDeduplicator {
             Reason.MASTER_UPDATE_WAITING,
             Reason.RECONCILE_FAILED);
 
-    /// Reasons that are reported only if they persist, because they are often transient while nodes start. A real
-    /// master failure is reported as a failover anyway, and most PSYNC requests need no full sync.
+    /// The Event reasons that are emitted only after lasting `MIN_DURATION`, because they often appear briefly
+    /// while nodes start. Little is lost: a real master failure gets a failover Event, and most resyncs are only
+    /// partial.
     private static final Set<Reason> TRANSIENT =
             Set.of(Reason.MASTER_SUSPECTED, Reason.FAILOVER_BLOCKED, Reason.NODE_RESYNCING);
 
     private record State(Reason reason, Optional<String> node) {}
 
-    /// @param since when the state first appeared
-    /// @param missingSince when the state disappeared; empty while it lasts
+    /// Tracks an ongoing problem that is reported by an Event.
+    ///
+    /// @param since when the problem first appeared
+    /// @param missingSince when it disappeared; empty while it lasts
     private record StateHistory(Instant since, Optional<Instant> missingSince, Optional<Instant> emittedAt) {}
 
+    /// An Event about something that the operator did, remembered to suppress repeats.
+    ///
     /// @param at when the Event was emitted
     private record EmittedAction(Reason reason, String message, Instant at) {}
 
     private final InstantSource clock;
     private final Map<State, StateHistory> states = new HashMap<>();
 
-    /// Per data node, the last Event that reported an action rather than an ongoing state. Used to drop repeats.
+    /// For each data node, the last Event about something that the operator did to it. Used to suppress repeats of
+    /// that Event.
     private final Map<Optional<String>, EmittedAction> lastActions = new LinkedHashMap<>();
 
     EventDeduplicator(InstantSource clock) {
         this.clock = clock;
     }
 
-    /// Filters the Events of one step down to those that should be emitted now.
+    /// Returns the Events to emit now, leaving out recent repeats. `candidates` must hold all Events from one step
+    /// of the failover state machine.
     List<Action.Emit> fresh(List<Action.Emit> candidates) {
         Instant now = clock.instant();
         List<Action.Emit> fresh = new ArrayList<>();
@@ -86,7 +94,8 @@ final class EventDeduplicator {
         return fresh;
     }
 
-    /// Returns when the next suppressed state will have lasted long enough to be reported; empty if there is none.
+    /// Some problems get an Event only after lasting `MIN_DURATION`. Returns when the next such Event is due, or
+    /// empty if none is waiting.
     Optional<Instant> nextEmission() {
         return states.entrySet().stream()
                 .filter(entry -> entry.getValue().emittedAt().isEmpty()

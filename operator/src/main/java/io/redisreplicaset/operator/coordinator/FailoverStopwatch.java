@@ -19,9 +19,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Times the stages of a failover or switchover from the coordinator's status writes and actions. The total comes from
-/// the persisted record. An attempt started by another coordinator has no stages, because the two clocks are not
-/// comparable. Thread-safe.
+/// Measures how long each stage of a failover or switchover takes, by observing the operator's status writes and
+/// actions. The total duration is read from the status. Thread-safe.
+///
+/// If another operator process started the failover, only the total is reported, because the two clocks cannot be
+/// compared.
 final class FailoverStopwatch {
     private final Consumer<FailoverTimeline> listener;
     private @Nullable Lap lap;
@@ -31,9 +33,9 @@ final class FailoverStopwatch {
         this.listener = listener;
     }
 
-    /// Called after the failover record was persisted.
+    /// Updates the stage timings after the failover state was written to the status.
     ///
-    /// @param alongside all actions of the step that produced `save`
+    /// @param alongside all actions that were decided together with that write
     synchronized void stored(
             SetRecord before, Action.SaveRecord save, List<Action> alongside, Instant decidedAt, Instant storedAt) {
         Optional<Attempt> open = save.record().attempt();
@@ -48,8 +50,8 @@ final class FailoverStopwatch {
             listener.accept(withoutStages(save));
         }
         if (open.isPresent() && !isOf(before.attempt(), open.get().epoch())) {
-            // A new election began before clients were routed to the previous winner. Publish the previous election's
-            // timings without the routing stage.
+            // A new election has begun before the Service was switched to the previous winner. Report the previous
+            // failover's timings now, without the time for that switch.
             if (lap != null && lap.isPromoted) {
                 publish(lap);
             }
@@ -57,8 +59,8 @@ final class FailoverStopwatch {
         }
     }
 
-    /// Called after an action succeeded. Routing clients and persisting the record run in parallel, so either may
-    /// finish first.
+    /// Notes when clients were routed to the new master. Called for every successful action. The status write runs
+    /// in parallel with the routing, so it may or may not have finished.
     synchronized void actionSucceeded(Action action, Instant at) {
         Lap running = lap;
         if (running != null && running.isRoutedBy(action)) {
@@ -139,7 +141,8 @@ final class FailoverStopwatch {
             }
         }
 
-        /// Ends the `promote` stage at the recorded total time, which may be long before the status write succeeded.
+        /// Ends the `promote` stage. Its end is derived from the failover's total duration, `recordedMillis`,
+        /// because the status write may have succeeded long after the promotion.
         void complete(long recordedMillis, Instant at) {
             totalMillis = recordedMillis;
             endStage(
@@ -158,14 +161,15 @@ final class FailoverStopwatch {
                 endStage(Stage.FENCE, decidedAt);
                 endStage(Stage.SELECT, storedAt);
                 outcome = eventMessages(save);
-                // Copy only target and voters from `next`: its start time may have been rounded in the status.
+                // Take the election's winner and voters from `next`, but keep the original start time. The one in
+                // `next` may have been rounded when it was stored.
                 attempt = attempt.promoting(
                         next.target().orElseThrow(), next.votersToBe().orElseThrow());
             }
         }
 
-        /// Ends a stage. Measures from the start of the attempt, so that the stages add up to the total despite
-        /// rounding.
+        /// Records the duration of a failover stage that ended at `at`. Each end is measured from the start of
+        /// the failover, so that rounding errors do not add up.
         void endStage(Stage stage, Instant at) {
             long millis = Math.max(
                     passedMillis, Duration.between(attempt.startedAt(), at).toMillis());

@@ -5,19 +5,20 @@ import io.redisreplicaset.operator.topology.model.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Keeps a master counted as full for a while after it last reported so. Pure.
+/// Keeps reporting a master as out of memory for a while after it last was. Has no side effects.
 ///
-/// A master at `maxmemory` alternates between full and not full as keys expire and client buffers shrink. Each change
-/// would otherwise cost a reconcile, a status write and an Event.
+/// A master at `maxmemory` alternates between full and not full as keys expire and client buffers shrink. Without this
+/// delay, each change would cause a reconcile, a status write and an Event.
 ///
-/// @param lastFull the master's memory when it was last full
+/// @param lastFull the master's memory figures when it was last full
 record FullMemoryHold(NodeStatus.Memory lastFull, Instant lastFullAt) {
     static final FullMemoryHold NONE = new FullMemoryHold(NodeStatus.Memory.UNKNOWN, Instant.EPOCH);
 
     private static final Duration HOLD = Duration.ofMinutes(5);
     private static final Duration HOLD_AFTER_FREEING = Duration.ofSeconds(30);
 
-    /// If `used_memory` drops by this fraction, the master stops counting as full after 30 s instead of 5 minutes.
+    /// A master that hit `maxmemory` is normally reported as full for 5 more minutes. If `used_memory` drops by
+    /// this fraction, that time is cut to 30 s.
     private static final double FREED_SHARE = 0.1;
 
     FullMemoryHold next(NodeStatus status, Instant now) {

@@ -4,10 +4,10 @@ import io.redisreplicaset.operator.topology.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A `REPLICASET` command that the coordinator sends to a data node.
+/// A `REPLICASET` control command that the operator sends to a data node.
 ///
-/// @param name the subcommand
-/// @param epoch the epoch argument, or 0 if there is none
+/// @param name the subcommand, such as `PROMOTE`
+/// @param epoch the election term that the command belongs to, or 0 if it has none
 record NodeCommand(String name, long epoch, List<String> words) {
     static final NodeCommand STATUS = new NodeCommand("STATUS", 0, List.of("REPLICASET", "STATUS"));
 
@@ -67,7 +67,8 @@ record NodeCommand(String name, long epoch, List<String> words) {
         return new NodeCommand(name, epoch, words);
     }
 
-    /// Whether the reply is a status map, as it is for every command that changes the node's role.
+    /// Whether the node replies to this command with its full status. All commands that change a node's role get
+    /// such a reply.
     boolean isAnsweredWithStatus() {
         return !name.equals("PEERS");
     }

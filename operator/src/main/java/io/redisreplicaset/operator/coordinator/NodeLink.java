@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The coordinator's connection to one data node at one address, and that node's latest status.
+/// The operator's connection to one data node at one address. It also caches that node's latest status.
 ///
-/// One connection sends commands serially, each with a timeout. A [NodeWatch] on a second connection triggers status
-/// polls. Thread-safe; [#status] and [#refusal] never block.
+/// Commands are sent one at a time, each with a timeout. On a second connection, a [NodeWatch] listens for changes and
+/// triggers status polls. Thread-safe; [#status] and [#refusal] never block.
 final class NodeLink implements AutoCloseable {
     private final String name;
     private final Address address;
@@ -43,13 +43,13 @@ final class NodeLink implements AutoCloseable {
     private volatile boolean wasPolled;
     private volatile boolean isClosed;
 
-    /// @param poll the status polling interval while the node pushes no changes
-    /// @param wakeup called when a new observation may change a decision
+    /// @param poll how often to poll the node's status if it sends no change notifications
+    /// @param wakeup called when the node's status has changed in a way that needs a reconcile
     NodeLink(String name, Address address, SetRuntime runtime, Duration poll, InstantSource clock, Runnable wakeup) {
         this(name, address, runtime, poll, Deadlines.COMMAND, clock, wakeup);
     }
 
-    /// @param timeout the timeout of each command
+    /// @param timeout how long to wait for the data node's reply to each command
     NodeLink(
             String name,
             Address address,
@@ -88,7 +88,7 @@ final class NodeLink implements AutoCloseable {
         return refusal;
     }
 
-    /// Returns when, and in which epoch, the node last answered as master.
+    /// Returns the time and the epoch (election term) of the last reply in which this node reported being master.
     Optional<MasterSign> masterSign() {
         return masterSign;
     }
@@ -111,7 +111,8 @@ final class NodeLink implements AutoCloseable {
         run(NodeCommand.STATUS);
     }
 
-    /// Sends a command and waits for the reply. The outcome is then available from `status` and `refusal`.
+    /// Sends a command to the node and waits for the reply. Afterwards, `status()` returns the node's new status,
+    /// and `refusal()` returns the error if it rejected the command.
     void run(NodeCommand command) {
         commandLock.lock();
         try {
@@ -179,8 +180,9 @@ final class NodeLink implements AutoCloseable {
         return fullMemory.applyTo(known);
     }
 
-    /// Detects long scripts by PING if the node's release does not report them. Pings only after STATUS, because a
-    /// master that is shutting down stops answering once it has been fenced.
+    /// Adds to the status whether a long script is running. Older nodes do not report that, so they are checked
+    /// with PING. The PING follows only status polls, because a terminating master stops answering once an election
+    /// has demoted it.
     private NodeStatus withActivity(NodeCommand command, NodeStatus known, RespReply reply) {
         if (NodeStatusReader.reportsActivity(reply)) {
             return known;
@@ -192,7 +194,8 @@ final class NodeLink implements AutoCloseable {
         try {
             return scripts.activity(call(UnreportedScripts.PING), clock.instant());
         } catch (IOException unanswered) {
-            // Treat the node as idle, not as down: CLIENT PAUSE blocks PING, and REPLICASET STATUS has just succeeded.
+            // An unanswered PING does not mean that the node is down, since it has just answered a status request.
+            // CLIENT PAUSE can block PING, so assume that no script is running.
             disconnect();
             scripts.forget();
             return Activity.IDLE;

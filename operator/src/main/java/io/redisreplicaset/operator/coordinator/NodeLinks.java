@@ -70,7 +70,8 @@ final class NodeLinks implements ViewBuilder.Answers, AutoCloseable {
         link.close();
     }
 
-    /// The polling interval: 1/4 of the detection timeout, because a status older than that timeout is not acted on.
+    /// Returns how often to poll each node: four times per failure detection timeout. The operator ignores a status
+    /// that is older than that timeout.
     private Duration poll() {
         Duration quarter = runtime.intent().detectionTimeout().dividedBy(4);
         if (quarter.compareTo(SHORTEST_POLL) < 0) {
@@ -79,7 +80,7 @@ final class NodeLinks implements ViewBuilder.Answers, AutoCloseable {
         return quarter.compareTo(LONGEST_POLL) > 0 ? LONGEST_POLL : quarter;
     }
 
-    /// Returns the most recent reply from any master, including on connections that are now closed.
+    /// Returns when the operator last got a reply from a master, even if that connection has since been closed.
     synchronized Optional<MasterSign> masterSign() {
         links.values().forEach(this::keepMasterSign);
         return masterSign;

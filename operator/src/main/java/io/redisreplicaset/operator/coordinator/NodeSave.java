@@ -43,8 +43,8 @@ public final class NodeSave {
         }
     }
 
-    /// Sends BGSAVE and returns whether a new save started. A save already running may miss recent writes, and the
-    /// start of a scheduled one cannot be observed.
+    /// Sends BGSAVE and returns true only if a new save started right away. A save that was already running may
+    /// miss recent writes. If the save is merely scheduled, the caller cannot tell when it starts.
     private boolean tryStartSave() throws IOException {
         RespReply reply = node.call(REPLY, List.of("BGSAVE"));
         if (reply instanceof RespReply.Failure(String error) && !error.contains("in progress")) {

@@ -16,10 +16,11 @@ import java.util.Optional;
 
 /// Parses a data node's `REPLICASET STATUS` reply.
 ///
-/// During an upgrade, older nodes omit newer fields. These get conservative defaults: not intact, not synced, master of
-/// no epoch. (`canPromise` defaults to true, because older nodes can promise but do not report it.) The fields for the
-/// node's identity and replication position are required. Every release sends them, and no default is safe: without its
-/// offset an up-to-date node would lose an election, and without its id its disk would count as lost.
+/// During an upgrade, older nodes omit newer fields, which get cautious defaults: the node may have lost writes, is not
+/// synced, and is not a valid master. `canPromise` defaults to true, because older nodes can vote but do not report it.
+///
+/// The node's identity and replication position are required, and every release sends them. No default would be safe.
+/// Without its offset an up-to-date node would lose an election, and without its id its disk would count as lost.
 final class NodeStatusReader {
     private static final int PEER_FIELDS = 6;
     private static final int PEER_HEARD = 4;
@@ -108,7 +109,7 @@ final class NodeStatusReader {
 
     private static Activity activity(StatusMap map) throws StatusMap.MissingField {
         long busyMillis = Math.max(0, map.integer("busyMs", 0));
-        // Treat an unknown kind of work as a command, the most restrictive kind.
+        // If the node is busy with something that this release does not know, assume the worst case: a long command.
         Activity.Work work = switch (map.text("busyWith", "")) {
             case "script" -> Activity.Work.KILLABLE_SCRIPT;
             case "script-write" -> Activity.Work.WRITING_SCRIPT;
@@ -126,8 +127,8 @@ final class NodeStatusReader {
             return new NodeStatus.Timing(
                     map.integer("heardMasterEpoch"), map.integer("heardMasterMs", -1), map.integer("servingMs", -1));
         }
-        // Older data nodes lack `heardMasterEpoch`, so read the last contact with the master from their peer list. That
-        // entry lasts only until the master changes its role or address.
+        // Older data nodes do not report directly when they last heard from the master, so look it up in their list of
+        // peers. This works only until the master changes its role or address.
         NodeStatus.Timing latest = NodeStatus.Timing.NONE;
         for (List<RespReply> row : map.has("peers") ? map.rows("peers") : List.<List<RespReply>>of()) {
             if (row.size() > PEER_EPOCH

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Subscribes to one data node's change notifications. Polls its status after each notification, after each polling
-/// interval, and on disconnect.
+/// Keeps one data node's status up to date. Polls it at a regular interval, whenever the node sends a change
+/// notification, and on disconnect.
 ///
-/// A push is only a trigger, and its content is ignored: its delay is unknown, whereas a reply is never older than its
-/// request.
+/// The content of a notification is ignored, because it could be arbitrarily old. The reply to a poll is never older
+/// than the request.
 final class NodeWatch implements AutoCloseable {
     private static final List<String> WATCH = List.of("REPLICASET", "WATCH");
     private static final String ALIVE = "alive";
@@ -59,7 +59,7 @@ final class NodeWatch implements AutoCloseable {
                 retry = FIRST_RETRY;
                 listen(open);
             } catch (IOException gone) {
-                // The status poll below detects whether the node is down.
+                // Ignore the broken connection. The status poll below finds out whether the node is down.
             } catch (RuntimeException fault) {
                 // Keep the thread alive, or a healthy node's status would stay unknown forever.
                 LOG.error("{} failed; reconnecting", Thread.currentThread().getName(), fault);
@@ -89,7 +89,8 @@ final class NodeWatch implements AutoCloseable {
                 throw new IOException("no push for " + MAX_SILENCE.toSeconds() + " s");
             }
             boolean isChange = push.isPresent() && !isAlive(push.get());
-            // A heartbeat push does not trigger a poll; the regular interval still applies.
+            // Poll the status if the node announced a change or the polling interval has passed. A keep-alive message
+            // alone causes no poll.
             if (isChange || !clock.instant().isBefore(askAgain)) {
                 askAgain = refreshStatus();
             }
@@ -99,7 +100,9 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// @return the time of the next poll, unless a change is pushed earlier
+    /// Polls the node's status.
+    ///
+    /// @return when the next regular poll is due
     private Instant refreshStatus() {
         link.pollStatus();
         // Poll again sooner if the status is unknown, for example after a timeout.

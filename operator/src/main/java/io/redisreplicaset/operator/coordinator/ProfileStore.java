@@ -14,7 +14,7 @@ public interface ProfileStore {
     /// Persists the configuration. Fails if another writer has replaced [#stored] in the meantime.
     void store(RuntimeConfig next);
 
-    /// Whether the desired password, if there is one, has been published to applications.
+    /// Whether applications have been given the current client password. Also true if there is no password.
     default boolean isPublished() {
         return true;
     }

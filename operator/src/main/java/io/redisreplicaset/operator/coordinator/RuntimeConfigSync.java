@@ -29,9 +29,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Applies settings, users and passwords to the data nodes, as decided by [ProfilePlanner]. It runs on the reconcile
-/// thread and must not delay a failover, so it contacts only responsive nodes, only after a change, and within a time
-/// budget.
+/// Sends settings, users and passwords to the running data nodes, as [ProfilePlanner] decides.
+///
+/// It shares the reconcile thread with failovers and must not delay them. So it runs only after a change, skips
+/// unresponsive nodes, and stops at a time limit.
 public final class RuntimeConfigSync {
     private static final Duration TIME_BUDGET = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -43,7 +44,8 @@ public final class RuntimeConfigSync {
     private final Map<String, Confirmed> confirmed = new HashMap<>();
     private final Map<ConfigChange, String> refusals = new HashMap<>();
 
-    /// The last error of each failed node, by name. These nodes are skipped until [#retryAt].
+    /// The last error of each node whose configuration request failed, by node name. These nodes are not contacted
+    /// again until [#retryAt].
     private final Map<String, String> failures = new TreeMap<>();
 
     private Instant retryAt = Instant.MIN;
@@ -76,7 +78,7 @@ public final class RuntimeConfigSync {
         return idleState.condition(view.now(), generation);
     }
 
-    /// Returns when the configuration must be reconciled again, but no later than `latest`.
+    /// Returns when the nodes' configuration next needs a reconcile, or `latest` if that is sooner.
     public Instant nextReconcile(Instant latest) {
         return idleState.until().filter(latest::isAfter).orElse(latest);
     }
@@ -134,7 +136,8 @@ public final class RuntimeConfigSync {
                     .filter(status -> !status.activity().isOccupied())
                     .isPresent();
             if (isNew && !failures.containsKey(node.name())) {
-                // Retry rejected config changes: a restarted node may have a newer release or more memory.
+                // This node has just started, perhaps with a newer release or more memory. Config changes that were
+                // rejected may now work, so try them again.
                 refusals.clear();
                 recordReply(view, node.name(), call(view, node.name(), _ -> List.of("REPLICASET", "PROFILE")));
             }
@@ -154,7 +157,8 @@ public final class RuntimeConfigSync {
     private ProfileNode.State state(ClusterView view, ObservedNode node) {
         Optional<NodeStatus> status = view.fresh(node);
         if (status.isPresent()) {
-            // A node cannot apply configuration during a long command. The command's end triggers a reconcile.
+            // Skip a node that is running a long command, since it cannot apply configuration now. Another reconcile
+            // follows when that command ends.
             boolean isOutOfReach =
                     failures.containsKey(node.name()) || status.get().activity().isOccupied();
             return isOutOfReach ? ProfileNode.State.OUT_OF_REACH : ProfileNode.State.ANSWERS;

@@ -5,13 +5,13 @@ import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.NodeFailure;
 import java.util.Optional;
 
-/// A data node as the platform (Kubernetes or local mode) sees it, without querying the node.
+/// What is known about a data node from its pod or local process, without connecting to it.
 ///
 /// @param address empty until one is assigned
 /// @param deleting whether its deletion has been requested
 /// @param ready whether its readiness probe passes and its machine is not known to be unreachable
-/// @param incarnation unique per process: the container id, or the PID and start time
-/// @param revision the spec revision that it was created from
+/// @param incarnation an id that changes at each restart: the container id, or the PID and start time
+/// @param revision the hash of the spec that it was created from
 /// @param label the value of its role label
 /// @param failure why it is not running; empty if it is running or starting
 public record RuntimeNode(

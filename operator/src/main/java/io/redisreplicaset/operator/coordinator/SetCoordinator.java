@@ -29,23 +29,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the failover loop for one replica set, both in Kubernetes and in local mode.
+/// Monitors one replica set and carries out its failovers, whether the nodes are pods or local processes.
 ///
-/// Only one thread at a time may call [#reconcile]; the other methods are thread-safe. A standby calls [#observe]
-/// instead. State kept between calls is only an optimization, and is not needed for safety.
+/// The leading operator calls [#reconcile], from one thread at a time. A standby operator calls [#observe] instead. All
+/// other methods are thread-safe. Losing the state kept between calls is safe; it is only an optimization.
 public final class SetCoordinator implements AutoCloseable {
-    /// The longest wait that the failover loop sleeps through itself. For a longer one it requeues the reconcile.
+    /// If the next step is due within this time, the reconcile sleeps until then. Otherwise it returns and is requeued.
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-    /// The maximum time in the loop before returning to the caller for its other work. Longer than any failover
-    /// attempt.
+    /// How long one reconcile may run the failover loop before it returns, so that other work gets done. Any single
+    /// election ends within this time.
     private static final Duration MAX_RECONCILE_TIME = Duration.ofSeconds(15);
 
     /// The interval of the periodic reconcile when no event arrives.
     private static final Duration RESYNC_INTERVAL = Duration.ofSeconds(60);
 
-    /// How long the first reconcile waits for the nodes' first replies. Without them every node would be reported as
-    /// down.
+    /// How long the operator's first reconcile waits for each node to report its status. Without this wait, all
+    /// nodes would appear to be down.
     private static final Duration FIRST_ANSWERS = Deadlines.COMMAND.multipliedBy(2);
 
     private static final Duration FIRST_ANSWERS_POLL = Duration.ofMillis(10);
@@ -59,7 +59,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
     private final Runnable wake;
     private final WakeupSignal wakeup = new WakeupSignal();
 
-    /// Held by the thread that steps the failover machine. It guards the mutable fields that are not volatile.
+    /// Ensures that only one thread at a time runs the failover state machine. Also guards all mutable fields that
+    /// are not volatile.
     private final ReentrantLock stepping = new ReentrantLock();
 
     private final NodeLinks links;
@@ -79,13 +80,13 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
     private volatile boolean isDraining;
     private volatile boolean isClosed;
 
-    /// @param id unique among all processes that ever coordinate this replica set
-    /// @param wake requests a reconcile if none is running; called from any thread
+    /// @param id identifies this operator process; no other process may ever use it for this replica set
+    /// @param wake the callback that schedules a reconcile when none is running; called from any thread
     public SetCoordinator(String id, SetRuntime runtime, InstantSource clock, Runnable wake) {
         this(id, runtime, clock, wake, ActionRunner.ofThreads(runtime));
     }
 
-    /// @param executor runs the actions
+    /// @param executor runs the actions that the failover state machine decides on, such as promoting a node
     SetCoordinator(String id, SetRuntime runtime, InstantSource clock, Runnable wake, Executor executor) {
         this.runtime = runtime;
         this.clock = clock;
@@ -111,8 +112,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         stopwatch.actionSucceeded(action, clock.instant());
     }
 
-    /// Returns the last view, updated with the nodes' latest replies, for read-only callers. Does no I/O and never
-    /// blocks. Empty before the first reconcile.
+    /// Returns the replica set's state from the last reconcile, updated with each node's latest status, for
+    /// read-only use. Does no I/O and never blocks. Empty before the first reconcile.
     public Optional<ClusterView> latestView() {
         return Optional.ofNullable(lastView).map(view -> {
             List<ObservedNode> nodes = view.observed().nodes().stream()
@@ -123,10 +124,10 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         });
     }
 
-    /// Runs the failover state machine until further progress needs a long wait.
+    /// Runs the failover state machine until it has nothing more to do in the near term.
     ///
-    /// @return the latest time for the next call
-    /// @throws RuntimeException if the persisted record cannot be read
+    /// @return the time by which this method must be called again
+    /// @throws RuntimeException if the stored failover state cannot be read
     public Instant reconcile() throws InterruptedException {
         isReconciling = true;
         Instant next;
@@ -138,23 +139,23 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
             stepping.unlock();
             isReconciling = false;
         }
-        // Request another reconcile if a change arrived meanwhile. Not after an exception, where it would cut the
-        // caller's backoff short.
+        // Request another reconcile if something changed during this one. This is deliberately outside `finally`, so
+        // that the caller's retry backoff applies after an exception.
         if (wakeup.isPending()) {
             wake.run();
         }
         return next;
     }
 
-    /// The result of a standby operator's read-only check.
+    /// What a standby operator found when it checked a replica set without changing anything.
     ///
-    /// @param next the latest time for the next check
+    /// @param next the time by which it must check again
     public record Observation(Urgency urgency, Instant next) {}
 
-    /// Evaluates the replica set as [#reconcile] would, but writes nothing and emits no Events. Keeps the node
-    /// connections and in-memory state current, so that a later [#reconcile] can act immediately.
+    /// Checks the replica set for a standby operator: like [#reconcile], but without writes or Events. It keeps the
+    /// node connections and in-memory state current, so that [#reconcile] can act at once after a takeover.
     ///
-    /// @throws RuntimeException if the persisted record cannot be read
+    /// @throws RuntimeException if the stored failover state cannot be read
     public Observation observe() throws InterruptedException {
         stepping.lockInterruptibly();
         try {
@@ -168,10 +169,11 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         }
     }
 
-    /// Runs a due failover while the reconcile thread is blocked on other requests. Returns immediately if that thread
-    /// is running the state machine. Re-reads the persisted record only if there is work.
+    /// Carries out a needed failover from another thread, in case the reconcile thread is stuck in an unrelated
+    /// request. Does nothing if that thread is running the failover state machine itself. The stored failover state
+    /// is reloaded only if there is work to do.
     ///
-    /// @throws RuntimeException if the record cannot be read or written
+    /// @throws RuntimeException if that state cannot be read or written
     public void runUrgentSteps() throws InterruptedException {
         if (!stepping.tryLock()) {
             return;
@@ -207,8 +209,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         return FailoverMachine.step(view, memory.withMasterSign(links.masterSign()));
     }
 
-    /// Computes the next failover step without executing it. If the step would end an election, its in-memory state
-    /// is discarded, because that state assumes an outcome that has not happened.
+    /// Computes the next failover step without executing it. If the step would advance an election, the in-memory
+    /// state is left unchanged, because the new state assumes that the step was executed.
     private FailoverStep dryRun(ClusterView view) {
         FailoverStep step = decide(view);
         if (view.record().attempt().isEmpty() || !Urgency.hasWork(step)) {
@@ -247,8 +249,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
             Instant nextReconcile = next.orElse(now.plus(RESYNC_INTERVAL));
             boolean isBusy = !actions.isIdle() || record.attempt().isPresent();
             boolean isSoon = !nextReconcile.isAfter(now.plus(SHORT_WAIT));
-            // Leave the loop to publish a new action failure in the status. Retries could otherwise delay that until
-            // the deadline.
+            // If an action has newly failed, leave the loop so that the status shows the error now. Otherwise retries
+            // could hide it until the loop times out.
             boolean isReportDue =
                     record.attempt().isEmpty() && !reportedFailures.containsAll(actions.failuresOf(step.actions()));
             if (now.isAfter(deadline) || isReportDue || !(isBusy || isSoon || wakeup.isPending())) {
@@ -265,10 +267,10 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         return clock.instant().plus(RESYNC_INTERVAL);
     }
 
-    /// Runs the non-failover changes without the lock, because their requests may hang.
+    /// Does the work that is unrelated to failover, such as configuration changes. Releases the lock meanwhile, so
+    /// that a hanging request cannot block a failover.
     ///
-    /// @return false if [#runUrgentSteps] ran in the meantime: the view is then stale, and another reconcile
-    ///     follows
+    /// @return false if [#runUrgentSteps] ran meanwhile, which makes `view` stale and triggers another reconcile
     private boolean advanceChanges(ClusterView view) {
         ranUrgentSteps = false;
         stepping.unlock();
@@ -281,8 +283,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
     }
 
     private ClusterView buildView(Consumer<Action.Emit> emit) {
-        // Read the desired state before the pod list. Otherwise a rolling update that is unblocked between the two
-        // reads would proceed on a stale list.
+        // Read the desired state first, so that the pod list is at least as recent. Otherwise a rolling update that was
+        // just allowed to continue could act on an outdated pod list.
         SetIntent intent = runtime.intent();
         var nodes = runtime.nodes();
         links.sync(nodes);
@@ -299,7 +301,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         for (ObservedNode node : view.observed().nodes()) {
             node.status().known().ifPresent(known -> lastSeen.put(node.name(), new LastSeen(known, node.deleting())));
         }
-        // Keep the last status of a missing but desired node, to compare it when the node is re-created.
+        // Forget only the nodes that were scaled away. Any other missing node will be re-created, and its new status is
+        // then compared with the old one.
         lastSeen.keySet()
                 .removeIf(name ->
                         !view.intent().wants(name) && view.observed().node(name).isEmpty());
@@ -310,7 +313,9 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         lastIntent = view.intent();
     }
 
-    /// @return when the next step is due at the latest
+    /// Starts the actions of one step of the failover state machine.
+    ///
+    /// @return the time by which the state machine must run again
     private Optional<Instant> execute(ClusterView view, FailoverStep step) {
         List<Action.Emit> candidateEvents = new ArrayList<>(ObservedChanges.statesOfNodes(view));
         for (Action action : step.actions()) {
@@ -331,7 +336,8 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
             }
         }
         events.fresh(candidateEvents).forEach(runtime::emit);
-        // Persist the failover state last: that write blocks this thread, while the actions above run in parallel.
+        // Write the failover state to the status last, because that call blocks. The actions started above keep running
+        // meanwhile.
         for (Action action : step.actions()) {
             if (action instanceof Action.SaveRecord save) {
                 save(save, step, view.now());
@@ -364,14 +370,14 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         }
     }
 
-    /// Starts no further change of master or voters, but finishes one that is under way. Another operator process
-    /// cannot use this one's votes, so an abandoned change would leave the master fenced for seconds.
+    /// Prepares for operator shutdown: finishes the election in progress, but starts no new one. Another operator
+    /// cannot reuse the votes collected here, so an abandoned election would block writes for seconds.
     public void drain() {
         isDraining = true;
         wakeup.wake();
     }
 
-/// After [#drain], waits until the change under way and its requests have ended, or the deadline has passed.
+/// Waits until the election in progress and its requests have ended, or until the deadline. Call it at shutdown, after [#drain].
 public void awaitDrained(Instant deadline) throws InterruptedException { while (!isClosed && clock.instant().isBefore(deadline)) {
 if (stepping.tryLock()) { try { if (isDrained() && actions.isIdle()) { return; } } finally { stepping.unlock(); } }
 Thread.sleep(DRAIN_POLL); } }

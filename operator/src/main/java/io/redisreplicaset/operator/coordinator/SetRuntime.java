@@ -21,7 +21,7 @@ public interface SetRuntime {
     /// The replica set's id, which every data node is started with as `--replicaset-id`.
     String setId();
 
-    /// The internal password that authorizes the coordinator's commands to data nodes; empty until it is known.
+    /// The password with which the operator authenticates to the data nodes; empty until it is known.
     Optional<String> password();
 
     /// All internal passwords that a data node may authenticate with. There are two during a rotation.
@@ -48,21 +48,25 @@ public interface SetRuntime {
         return KubernetesNodes.UNKNOWN;
     }
 
-    /// Replaces the failover record if its version is still `expectedVersion` (compare-and-swap).
+    /// Stores the failover state (epoch, master and voters), provided that the stored version is still
+    /// `expectedVersion`.
     ///
-    /// @param step the step that produced the record; its phase is stored too
-    /// @return the stored record, or empty on a conflict
+    /// @param step supplies the `status.phase` to store with it
+    /// @return the state as stored, or empty if another writer changed it first
     Optional<SetRecord> save(String expectedVersion, SetRecord record, FailoverStep step);
 
-    /// Sets a node's role label, which also routes clients if [#masterEndpoint] is empty. Ignores a missing node.
+    /// Sets a node's role label; does nothing if the node is missing. On a platform without a [#masterEndpoint],
+    /// this label also decides where clients are routed.
     void label(String node, NodeRole role);
 
-    /// The node that the master's Service routes to, or "" if there is none. Empty if the runtime routes by [#label].
+    /// Returns the name of the node that the master's Service points to, or "" if it points to none. Returns an
+    /// empty Optional if this platform routes clients by role label ([#label]) instead.
     default Optional<String> masterEndpoint() {
         return Optional.empty();
     }
 
-    /// Routes the master's Service to this node, unless it has already been routed for a later epoch.
+    /// Points the master's Service to this node. Does nothing if a newer election, with a higher `epoch`, has
+    /// already set the Service's target.
     default void routeClients(String node, long epoch) {
         throw new IllegalStateException("this runtime routes clients by role label");
     }
@@ -70,7 +74,7 @@ public interface SetRuntime {
     /// Creates a data node, reusing its disk if it has one. Does nothing if the node exists.
     void create(String node, String revision);
 
-    /// Shuts a data node down gracefully, and ensures that it is eventually removed.
+    /// Starts a graceful shutdown of a data node, and ensures that its pod or process is eventually removed.
     void delete(String node, String why);
 
     /// Publishes the event as a log line, a Kubernetes Event and a metric. Never throws.
@@ -82,12 +86,13 @@ public interface SetRuntime {
     /// Records a status request in the metrics. Never throws.
     default void recordPoll(boolean answered, Duration took) {}
 
-    /// Advances the changes outside the failover state machine: certificate renewal, configuration, password rotation,
-    /// and the external source and its cut-over. Called on the reconcile thread each time the coordinator's loop
-    /// ends.
+    /// Does the work that is unrelated to failover: certificate renewal, configuration changes, password rotation,
+    /// and migration from an external Redis server. Called on the reconcile thread after each run of the failover
+    /// loop.
     default void advanceChanges(ClusterView view) {}
 
-    /// The actions that are still wanted and that failed or hang, each with its cause. Called before each [#report].
+    /// Receives an error message for each pending action, such as creating a pod, that has failed or is hanging.
+    /// Called before each [#report].
     default void actionsFailed(List<String> failures) {}
 
     /// The name of the set in log lines; in a cluster it includes the namespace.
@@ -95,7 +100,7 @@ public interface SetRuntime {
         return intent().setName();
     }
 
-    /// Publishes the status if it has changed, then removes any command annotation that the status shows as completed.
-    /// Called after each [#advanceChanges], with the same view.
+    /// Writes the replica set's status if it has changed. Then removes the annotations with which a user requested
+    /// an operation that is now complete. Called after each [#advanceChanges], with the same `view`.
     void report(ClusterView view, FailoverStep step);
 }

@@ -6,7 +6,8 @@ import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Arrays;
 import java.util.List;
 
-/// Parses the external-source fields for [NodeStatusReader]. Older releases omit them, which means no source.
+/// Parses the status fields about importing from an external Redis server, for [NodeStatusReader]. Older nodes omit
+/// these fields, and count as importing nothing.
 final class SourceReportReader {
     private static final int DATA_NAME_CHARS = 8;
     private static final long HOUR_SECONDS = 3_600;
@@ -32,7 +33,8 @@ final class SourceReportReader {
                 replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)));
     }
 
-    /// Rounds the lag down to coarse steps. Under 2 s counts as 0, because the source is polled only once a second.
+    /// Rounds the replication lag down to coarse steps, such as 2, 5 or 10 s. Less than 2 s counts as 0, because
+    /// the external server is polled only once a second.
     private static long roundDown(long seconds) {
         return seconds >= HOUR_SECONDS
                 ? seconds / HOUR_SECONDS * HOUR_SECONDS

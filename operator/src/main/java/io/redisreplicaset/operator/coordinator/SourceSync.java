@@ -30,9 +30,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Manages replication from an external source, as decided by [SourcePlanner]. It runs on the reconcile thread and must
-/// not delay a failover, so it sends at most one command per call, and only to a responsive master. The master's next
-/// status change triggers the next call.
+/// Controls the master's replication from an external Redis server, as [SourcePlanner] decides.
+///
+/// It shares the reconcile thread with failovers and must not delay them. So each call sends at most one command, and
+/// only to a responsive master. The next call follows when the master's status changes.
 public final class SourceSync {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -41,14 +42,16 @@ public final class SourceSync {
     private Optional<Refused> refused = Optional.empty();
     private Optional<Action.Emit> lastEmitted = Optional.empty();
 
-    /// @param why the error; empty if the master did not reply, in which case the command may have taken effect
+    /// A command to the master that failed and will be retried.
+    ///
+    /// @param why the master's error; empty if it did not reply, in which case the command may have taken effect
     private record Refused(SourcePlan plan, String why, Instant retryAt) {}
 
-    /// The follow-up work for the runtime.
+    /// The changes that the caller must make to the RedisReplicaSet resource.
     ///
-    /// @param describe updates the source fields of a status
-    /// @param usedUp an annotation to remove after the status write, because clients await its removal and then
-    ///     read the status
+    /// @param describe writes the state of the import from the external server into a status
+    /// @param usedUp the annotation of a completed user request. Remove it only after writing the status, because
+    ///     clients read the status as soon as it is gone
     public record Result(UnaryOperator<RedisReplicaSetStatus> describe, Optional<String> usedUp) {
         public static final Result NOTHING = new Result(UnaryOperator.identity(), Optional.empty());
     }
@@ -58,12 +61,15 @@ public final class SourceSync {
         this.clock = clock;
     }
 
-    /// Returns when a failed command is due for a retry, but no later than `latest`.
+    /// Returns when to retry the last failed command to the master. Returns `latest` if that is sooner or nothing
+    /// has failed.
     public Instant nextReconcile(Instant latest) {
         return refused.map(Refused::retryAt).filter(latest::isAfter).orElse(latest);
     }
 
-    /// @param before the current `status.source`
+    /// Takes the next step of importing from the external Redis server.
+    ///
+    /// @param before the value of `status.source` before this reconcile
     public Result reconcile(ClusterView view, DesiredSource desired, @Nullable SourceStatus before, long generation) {
         refused = refused.filter(last -> last.retryAt().isAfter(clock.instant()));
         Optional<NodeStatus> master =
@@ -76,8 +82,8 @@ public final class SourceSync {
         }
         SourceReport report = master.get().source();
         boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
-        // Send nothing while the master runs a long command, since it would reject the request. A reconcile follows
-        // when that command ends.
+        // Send nothing to a master that is busy with a long client command, because it would reject the request.
+        // Another reconcile follows when it is free again.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
                 : execute(new SourcePlanner(desired, report, holdsData).next(), view);
@@ -94,7 +100,7 @@ public final class SourceSync {
                 usedUp);
     }
 
-    /// Emits an Event when the source state changes, or when a failing source reports a different error.
+    /// Emits an Event if replication from the external server has changed state, or is failing with a new error.
     private void emitIfChanged(SourceStatusReport statusReport, @Nullable SourceStatus before) {
         boolean isNew = before == null || before.state() != statusReport.state();
         Optional<Action.Emit> event = statusReport.event();
@@ -141,7 +147,8 @@ public final class SourceSync {
                     ? Optional.of(new Refused(plan, node + " answers " + error, retryAt))
                     : Optional.empty();
         } catch (IOException unreachable) {
-            // No message here: the failover state machine handles and reports an unreachable master.
+            // Retry later, but leave the error message empty. The failover state machine already reports an unreachable
+            // master.
             return Optional.of(new Refused(plan, "", retryAt));
         }
     }

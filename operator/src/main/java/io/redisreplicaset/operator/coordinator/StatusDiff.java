@@ -8,8 +8,8 @@ import io.redisreplicaset.operator.topology.model.PeerReport;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether a node's new status should trigger a reconcile, because it can change a decision or a report.
-/// Offsets and ages change constantly, so they are ignored here and read only when a reconcile runs.
+/// Decides whether a node's status has changed enough to trigger a reconcile. Replication offsets and elapsed times
+/// change constantly, so they trigger none; a reconcile simply reads their latest values.
 final class StatusDiff {
     private StatusDiff() {}
 
@@ -60,8 +60,8 @@ final class StatusDiff {
                 status.runtimeChanges());
     }
 
-    /// Returns the memory fields that status conditions depend on: only the master's, and without `used_memory`,
-    /// which changes constantly.
+    /// Returns the memory figures whose change should trigger a reconcile. Only the master's figures affect status
+    /// conditions. `used_memory` is left out, because it changes constantly.
     private static NodeStatus.Memory reportedMemory(NodeStatus status) {
         NodeStatus.Memory memory = status.memory();
         return status.role() == NodeRole.MASTER
@@ -69,8 +69,8 @@ final class StatusDiff {
                 : NodeStatus.Memory.UNKNOWN;
     }
 
-    /// Drops the durations, so that only the start and end of a busy or stalled state trigger a reconcile. In between,
-    /// the failover state machine schedules its own.
+    /// Removes how long the node has been busy or lagging, so that this growing number triggers no reconciles. The
+    /// failover state machine schedules its own checks while the node stays in that state.
     private static Activity withoutAges(Activity activity) {
         return new Activity(activity.work(), 0, activity.isLagging() ? 1 : 0, "");
     }

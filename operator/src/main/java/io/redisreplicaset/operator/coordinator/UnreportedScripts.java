@@ -7,12 +7,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Detects a long script on one data node of a release whose status has no `busyMs`. Such a data node answers
-/// `STATUS` as usual once `busy-reply-threshold` has passed, and `PING` with `-BUSY`. Not thread-safe.
+/// Detects a long-running script on an older data node, whose status lacks the `busyMs` field. After
+/// `busy-reply-threshold`, such a node returns a normal status, but answers `PING` with `-BUSY`. Not thread-safe.
 final class UnreportedScripts {
     static final NodeCommand PING = new NodeCommand("PING", 0, List.of("PING"));
 
-    /// The default of `busy-reply-threshold`: the script has run for that long before the first `-BUSY`.
+    /// How long a script is assumed to have run when the node first replies `-BUSY`. This is the default of
+    /// `busy-reply-threshold`.
     private static final Duration THRESHOLD = Duration.ofSeconds(5);
 
     private @Nullable Instant busySince;
@@ -38,7 +39,8 @@ final class UnreportedScripts {
                         Duration.between(busySince, now).toMillis());
     }
 
-    /// Resets the timer after a missed reply, because the next `-BUSY` may come from another script.
+    /// Forgets when the running script started. Called when the node fails to reply, because its next `-BUSY` could
+    /// be for a different script.
     void forget() {
         busySince = null;
     }

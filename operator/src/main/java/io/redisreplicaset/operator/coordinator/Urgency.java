@@ -6,15 +6,15 @@ import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.util.List;
 
-/// How urgently a replica set needs an active (not standby) coordinator. Pure.
+/// How urgently a replica set needs an operator to act. A standby operator uses this to decide whether to take over.
 public enum Urgency {
-    /// The master serves and every data node answers.
+    /// Nothing is urgent: the master is serving clients, and all data nodes are reachable.
     NONE,
 
     /// A data node is unresponsive, the master is not serving, or an election is in progress.
     DEGRADED,
 
-    /// The master is dead, an election would succeed, and no coordinator has begun one.
+    /// The master is down and a new one could be elected, but no operator has started the failover.
     FAILOVER_DUE;
 
     static Urgency of(ClusterView view, FailoverStep step) {
@@ -30,8 +30,8 @@ public enum Urgency {
         return isHealthy || view.intent().maintenance().hibernated() ? NONE : DEGRADED;
     }
 
-    /// Returns the step without the actions that can wait for a full reconcile: creating or deleting pods, and starting
-    /// a planned change.
+    /// Returns a copy of the step with only its urgent actions. Creating or deleting pods and starting a planned
+    /// change, such as a switchover, are left to the next full reconcile.
     static FailoverStep urgentPart(ClusterView view, FailoverStep step) {
         List<Action> urgent = step.actions().stream()
                 .filter(action -> switch (action) {
@@ -53,7 +53,7 @@ public enum Urgency {
         return new FailoverStep(urgent, step.memory(), step.phase(), step.phaseReason());
     }
 
-    /// Whether the step does more than wait and report.
+    /// Whether the failover step has any action other than waiting or emitting an Event.
     static boolean hasWork(FailoverStep step) {
         return step.actions().stream()
                 .anyMatch(action -> !(action instanceof Action.WaitUntil || action instanceof Action.Emit));

@@ -15,27 +15,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Merges the platform's view of the data nodes with their status replies, and tracks how long each state has lasted.
+/// Combines the state of each data node's pod or process with the status that the node itself reports. Also tracks
+/// durations, such as how long a node has been ready.
 ///
-/// Confined to the reconcile thread.
+/// Only the reconcile thread may use it.
 final class ViewBuilder {
-    /// The latest replies of the data nodes.
+    /// Provides each data node's latest status, and the last command that it rejected.
     interface Answers {
         Observation<NodeStatus> status(String node);
 
         Optional<RejectedCommand> refusal(String node);
     }
 
-    /// @param incarnation identifies the node's process
+    /// What is remembered about a data node between reconciles.
+    ///
+    /// @param incarnation the id of the node's current process
     /// @param seenSince when that process was first observed
-    /// @param readySince since when it has been continuously ready
-    /// @param mastership the node's latest observed term as master, possibly by an earlier process
+    /// @param readySince when it last became ready
+    /// @param mastership the last election term in which the node was master, possibly before a restart
     private record Memory(
             String incarnation, Instant seenSince, Optional<Instant> readySince, Optional<Mastership> mastership) {}
 
-    /// Which process of a data node was master in an epoch. Used to detect that the master has restarted.
+    /// Remembers which process was master in an epoch (election term). If the node later runs a different process,
+    /// the master has restarted.
     ///
-    /// @param incarnation the id of the first process that reported being master of the epoch
+    /// @param incarnation the id of the first process that reported being master in that epoch
     private record Mastership(long epoch, String incarnation) {}
 
     private final Answers answers;
@@ -46,7 +50,9 @@ final class ViewBuilder {
         this.answers = answers;
     }
 
-    /// @param masterEndpoint the result of [SetRuntime#masterEndpoint]
+    /// Builds the observed state of the replica set.
+    ///
+    /// @param masterEndpoint the node that the master's Service points to; see [SetRuntime#masterEndpoint]
     ObservedSet build(List<RuntimeNode> nodes, Optional<String> masterEndpoint, SetRecord record, Instant now) {
         Map<String, Memory> present = new HashMap<>();
         List<ObservedNode> observed = new ArrayList<>();
@@ -84,7 +90,8 @@ final class ViewBuilder {
         };
     }
 
-    /// Whether the recorded master has restarted: its process differs from the one observed as master of that epoch.
+    /// Whether this node is the master named in the status, and its process has restarted since it was seen in that
+    /// role.
     private static boolean hasMasterRestarted(Memory memory, RuntimeNode node, SetRecord record) {
         Optional<Long> epoch = record.master()
                 .filter(master -> master.node().name().equals(node.name()))
@@ -108,8 +115,8 @@ final class ViewBuilder {
                 latest(before.flatMap(Memory::mastership), node.incarnation(), status));
     }
 
-    /// Records which process is master, but only when the epoch rises. Just after a restart the cached status may
-    /// come from the old process, and must not be attributed to the new one.
+    /// Returns which process of the node was last seen as master. This changes only with a higher epoch (election
+    /// term). Otherwise a status cached before a restart could make the new process look like the master.
     private static Optional<Mastership> latest(
             Optional<Mastership> before, String incarnation, Observation<NodeStatus> status) {
         long known = before.map(Mastership::epoch).orElse(0L);

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /// Builds the Jobs of a backup. Each runs once, because the operator does the retries and may choose another data node.
 /// Their pods meet the `restricted` Pod Security Standard and mount no API server token.
 public final class BackupJobs {
-    /// Replaces the usual replica set label on backup pods, so that Services and the PDB do not select them.
+    /// The label that names a backup pod's replica set. It differs from the label on data pods, so that Services
+    /// and the PDB do not select backup pods.
     public static final String SET_LABEL = RedisReplicaSet.GROUP + "/backup-of";
 
     /// Label on a backup pod with the name of its Job.
@@ -43,7 +44,9 @@ public final class BackupJobs {
 
     private BackupJobs() {}
 
-    /// @param backup the backup, with the current attempt in its status
+    /// Builds the Job that takes and uploads a backup.
+    ///
+    /// @param backup the backup resource, whose status already names the node and the number of this try
     /// @param image the operator's image
     public static Job saving(RedisReplicaSetBackup backup, RedisReplicaSet set, String image) {
         BackupStatus status = backup.getStatus();
@@ -73,7 +76,9 @@ public final class BackupJobs {
         return job(backup, set.getSpec(), container, volumes);
     }
 
-    /// @param spec the replica set's spec, used for the pod's scheduling constraints
+    /// Builds the Job that deletes a backup's files.
+    ///
+    /// @param spec the replica set's spec, which supplies the pod's scheduling constraints
     public static Job removing(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, String image) {
         ContainerBuilder container = TransferContainer.of("remove", store(backup), false, image)
                 .addAllToArgs(paths("--path=", backup, backup.getStatus().attempts()));
@@ -90,8 +95,8 @@ public final class BackupJobs {
         return Names.host(set, Names.ordinal(set.getMetadata().getName(), node).orElseThrow()) + ":" + NodePorts.REDIS;
     }
 
-    /// Whether the Job connects with TLS. The status holds the lowest mode of any node; below `PREFERRED` all nodes
-    /// still accept plaintext.
+    /// Whether the backup Job must connect with TLS. It does once all nodes have reached the TLS mode `PREFERRED`.
+    /// Until then, every node still accepts plaintext.
     private static boolean usesTls(RedisReplicaSet set) {
         return Optional.ofNullable(set.getStatus().tls())
                 .map(TlsStatus::mode)
@@ -148,7 +153,8 @@ public final class BackupJobs {
                 .build();
     }
 
-    /// Merges the user's labels and annotations. The backup's override `spec.backup`'s, which override inherited ones.
+    /// Merges the user's labels and annotations for a backup Job. The backup's own `jobMetadata` has the highest
+    /// priority, then `spec.backup.jobMetadata`, then `spec.inheritedMetadata`.
     private static MetadataSpec userMetadata(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec) {
         Map<String, String> labels = new TreeMap<>();
         Map<String, String> annotations = new TreeMap<>();

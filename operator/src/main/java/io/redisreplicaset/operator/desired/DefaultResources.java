@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The requests and the `maxmemory` of a set that is created without `spec.resources`.
+/// The default resource requests and `maxmemory` of a replica set that is created without `spec.resources`.
 ///
-/// There is no memory limit, so `maxmemory` can be raised on a running set without getting its pods killed. The
-/// defaults are no part of the pod's revision: they never restart a pod.
+/// No memory limit is set, so raising `maxmemory` later cannot get the pods killed for exceeding it. These defaults
+/// never trigger a rolling update.
 public final class DefaultResources {
     private static final String CPU = "cpu";
     private static final String MEMORY = "memory";
@@ -26,17 +26,18 @@ public final class DefaultResources {
 
     private DefaultResources() {}
 
-    /// Whether the spec leaves the resources to the defaults.
+    /// Whether the default resources apply, because the spec sets no requests and no limits.
     public static boolean applyTo(RedisReplicaSetSpec spec) {
         ResourcesSpec written = spec.resources();
         return written == null
                 || (written.requests().isEmpty() && written.limits().isEmpty());
     }
 
-    /// Computes the requests of a new replica set. The formula is a published default, slightly above [MemorySizing].
+    /// Computes the default CPU and memory requests of a new replica set. The memory formula is documented for
+    /// users, and gives slightly more than [MemorySizing].
     ///
-    /// @param admitted the pod after admission. Resources that a LimitRange fills in are skipped, because a request
-    ///     above the default limit would make the pod invalid
+    /// @param admitted the pod as returned by admission control. If a LimitRange has filled in a resource, it gets
+    ///     no request here, because a request above that limit would make the pod invalid
     public static ResourcesSpec choose(RedisReplicaSetSpec spec, Pod admitted) {
         long dataMib = Math.max(MAXMEMORY_MIB, GracePeriod.maxMemory(spec).orElse(0L) >> 20);
         Map<String, Quantity> requests =
@@ -66,7 +67,8 @@ public final class DefaultResources {
                 .build();
     }
 
-    /// Those of `cpu` and `memory` for which the data node's container has neither a request nor a limit.
+    /// Returns which of the resources `cpu` and `memory` have neither a request nor a limit in the data node's
+    /// container.
     public static List<String> notRequestedBy(Pod pod) {
         ResourceRequirements resources = pod.getSpec().getContainers().stream()
                 .filter(container -> container.getName().equals(NodeContainer.NAME))

@@ -7,11 +7,11 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.stream.Stream;
 
-/// The file with the internal password, which a pod finds only in the namespace that it was created for.
+/// Names the internal password file so that a pod copied to another namespace cannot start.
 ///
-/// The volume names the file after the set's namespace, and the command line after the pod's. So the data node of a
-/// copied pod does not start. It would otherwise follow the master in its restored `node.meta`, which is the
-/// original's, and acknowledge that master's writes under the identity of a real voter.
+/// The mounted file is named after the original namespace, but the node looks for one named after its own. If the copy
+/// did start, its restored `node.meta` would connect it to the original master. It would then acknowledge writes in the
+/// original node's name.
 public final class InternalPasswordFile {
     private static final String PREFIX = "password-in-";
     private static final String NAMESPACE_VARIABLE = "RRS_NODE_NAMESPACE";
@@ -39,8 +39,8 @@ public final class InternalPasswordFile {
         return volume;
     }
 
-    /// Whether the pod was copied from another namespace, judging by the namespace in its password file's name.
-    /// False for pods of older releases, whose file name has none.
+    /// Whether the pod was copied from another namespace. The name of its password file shows the namespace that it
+    /// was created for. Pods of older releases lack that information, and return false.
     public static boolean isOfOtherNamespace(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> NodeContainer.SET_PASSWORD_VOLUME.equals(volume.getName()))

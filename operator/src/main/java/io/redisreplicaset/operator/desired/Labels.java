@@ -63,7 +63,7 @@ public final class Labels {
         return selector;
     }
 
-    /// `selector(set)` as text, for `status.selector`.
+    /// Returns the label selector of the replica set's pods as a string, for `status.selector`.
     public static String selectorText(String set) {
         return SET + "=" + set;
     }

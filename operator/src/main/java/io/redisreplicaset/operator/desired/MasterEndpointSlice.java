@@ -35,8 +35,8 @@ public final class MasterEndpointSlice {
     /// Set to `true` to exclude the slice from Velero backups: a restored slice would point to the original master.
     public static final String NO_BACKUP_LABEL = "velero.io/exclude-from-backup";
 
-    /// Annotation with the highest election epoch known when the slice was written. It stops a stale operator from
-    /// routing clients back to an old master.
+    /// The annotation that holds the latest epoch (election term) at the time the EndpointSlice was written. It
+    /// stops an operator with outdated state from routing clients back to an old master.
     static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
@@ -109,7 +109,8 @@ public final class MasterEndpointSlice {
                 .build();
     }
 
-    /// Returns the pod's port that proxies to the master (6378), or 6379 for pods of earlier releases, which lack it.
+    /// Returns the pod port that the master's Service targets. This is 6378, which always forwards to the current
+    /// master. Older pods lack that port, and use 6379.
     private static int port(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .flatMap(container -> container.getPorts().stream())
@@ -127,8 +128,8 @@ public final class MasterEndpointSlice {
                 .findFirst();
     }
 
-    /// Whether the slice points to the pod. Ignores endpoint conditions: an update just for them could delay
-    /// kube-proxy's switch to the next master.
+    /// Whether the EndpointSlice points to this pod. Conditions such as `terminating` are not compared. kube-proxy
+    /// limits its sync rate, so an update just for them could delay the switch to the next master.
     private static boolean pointsTo(EndpointSlice slice, Pod pod) {
         return slice.getEndpoints() != null
                 && slice.getEndpoints().size() == 1
@@ -143,8 +144,11 @@ public final class MasterEndpointSlice {
                 && slice.getPorts().getFirst().getPort() == port(pod);
     }
 
-    /// Whether to leave the slice unchanged: it already points to `wanted`, or a later epoch pointed it to an existing
-    /// pod. The pod must exist, so that an epoch from a lost status cannot pin a dead address.
+    /// Whether to leave the EndpointSlice unchanged. True if it already points to `wanted`, or if a newer election
+    /// pointed it to another pod.
+    ///
+    /// That other pod must still exist. Otherwise, after the replica set's status is lost, an old slice with a high
+    /// epoch could keep a dead address forever.
     ///
     /// @param pods all pods of the replica set
     public static boolean shouldKeep(EndpointSlice slice, Pod wanted, List<Pod> pods, long epoch) {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.desired;
 
-/// The data node's rule between its memory limit and its largest `maxmemory`: limit = 1.2 * maxmemory + 160 MiB. The
-/// data node applies it; the operator uses it only for advice.
+/// Converts between a container's memory limit and the largest `maxmemory` that fits: limit = 1.2 * maxmemory + 160
+/// MiB. The data node enforces this formula. The operator uses it only to advise users.
 public final class MemorySizing {
     private static final long FIXED_MIB = 160;
 
@@ -12,7 +12,8 @@ public final class MemorySizing {
         return Math.ceilDiv(maxMemoryMib * 6, 5) + FIXED_MIB;
     }
 
-    /// The default `maxmemory` under this limit, which is also the cap on a configured one.
+    /// Returns the largest `maxmemory` that a data node allows with this container memory limit. It is also the
+    /// default.
     static long maxMemoryMibFor(long limitMib) {
         return Math.max(0, limitMib - FIXED_MIB) * 5 / 6;
     }

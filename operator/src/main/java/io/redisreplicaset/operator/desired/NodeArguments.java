@@ -36,12 +36,13 @@ public final class NodeArguments {
 
     private NodeArguments() {}
 
-    /// The ports and paths of a data node.
+    /// The ports and file paths of a data node.
     ///
-    /// @param masterPort the port that proxies clients to the master; 0 to disable it
-    /// @param passwordFile holds the internal password that authorizes the coordinator
-    /// @param profileFile holds the settings, users and passwords that can change at runtime
-    /// @param profileCopy where the node saves the configuration sent to it; empty if `profileFile` is never stale
+    /// @param masterPort the port that forwards clients to the current master; 0 to disable it
+    /// @param passwordFile the file with the password that the operator logs in with
+    /// @param profileFile the file with the settings, users and passwords that can change at runtime
+    /// @param profileCopy the file in which the node saves updates to those settings; empty if `profileFile` is
+    ///     always up to date
     /// @param keepsData whether the data directory survives rescheduling
     public record Layout(
             int port,
@@ -94,8 +95,8 @@ public final class NodeArguments {
                 String.valueOf(spec.failover().detectionTimeoutMillis()));
         add(arguments, "replicaset-isolation", spec.isolation().directive());
         add(arguments, "replicaset-isolation-timeout", String.valueOf(spec.isolationTimeoutMillis()));
-        // Pass the busy timeout only if it is not the default: older data node images reject the directive, and a
-        // re-created pod would get it without a rolling update to test it.
+        // Omit the busy timeout if it has the default value, because older images reject this option. A pod re-created
+        // with such an image would fail to start, outside the safety checks of a rolling update.
         if (spec.busyTimeoutMillis() != FailoverSpec.DEFAULT_BUSY_TIMEOUT_MILLIS) {
             add(arguments, "replicaset-busy-timeout", String.valueOf(spec.busyTimeoutMillis()));
         }

@@ -4,16 +4,16 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 
-/// Selects the data node image, in this order of precedence. Pure.
+/// Selects the container image of the data nodes. The first of these that is set wins:
 ///
 /// ```
 /// spec.image ──► status.image ──► the operator's default
 /// ```
-/// The status records the running image, so that a pod re-created after an operator upgrade matches its peers. A new
-/// default replaces it only while the replica set is healthy, through a normal rolling update, replicas first.
+/// `status.image` is the running image, so a pod re-created after an operator upgrade matches the other pods. A healthy
+/// replica set moves to a new default image by a normal rolling update, replicas first.
 ///
-/// A replica set that has never started, or is being updated, also takes the new default. It may be stuck because of
-/// the recorded image, and changing the default is how an administrator fixes that.
+/// A replica set that has never started, or is in a rolling update, also takes a new default. Its current image may be
+/// broken, and this lets an administrator replace it.
 public final class NodeImage {
     private NodeImage() {}
 
@@ -24,9 +24,9 @@ public final class NodeImage {
         return named != null ? named : recorded != null ? recorded : defaultImage;
     }
 
-    /// Returns the image to record in `status.image`.
+    /// Returns the container image to write to `status.image`.
     ///
-    /// @param phase the current phase, not the possibly stale one in `status`
+    /// @param phase the replica set's newly computed phase; the one in `status` may be outdated
     public static String next(
             RedisReplicaSetSpec spec, RedisReplicaSetStatus status, String defaultImage, Phase phase) {
         boolean mayChange = phase == Phase.RUNNING || phase == Phase.UPDATING;

@@ -4,13 +4,14 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The JVM's caps on heap and direct buffers under a memory limit. They reserve nothing: the data node counts what both
-/// use against one budget with its data, and derives `maxmemory` from the limit ([MemorySizing]).
+/// The JVM's maximum heap and direct memory sizes for a container memory limit. They are upper bounds and reserve
+/// nothing. The data node counts their actual use in one budget with its data, and derives `maxmemory` from the
+/// container limit ([MemorySizing]).
 ///
-/// The options are part of the pod, so changing them would restart every pod on an upgrade of the operator.
+/// These JVM options are in the pod spec, so changing the formula would restart every pod at an operator upgrade.
 ///
-/// @param heapMib for connections, requests and replies
-/// @param bufferMib for the backlog, and for what clients and replicas are sent
+/// @param heapMib the heap, used for connections, requests and replies
+/// @param bufferMib the direct memory, used for the replication backlog and for output to clients and replicas
 record NodeMemory(long heapMib, long bufferMib) {
     private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,9})m");
     private static final int PART = 5;
@@ -22,10 +23,10 @@ record NodeMemory(long heapMib, long bufferMib) {
         return new NodeMemory(Math.max(LEAST_HEAP_MIB, mib / PART), Math.max(LEAST_BUFFER_MIB, mib / PART));
     }
 
-    /// Whether this heap size is at most 25% above the `-Xmx` in `javaOptions`.
+    /// Whether `heapMib` exceeds a running pod's maximum heap (`-Xmx` in `javaOptions`) by at most 25%.
     boolean isWithinAQuarterOf(String javaOptions) {
         Matcher heap = HEAP.matcher(javaOptions);
-        // Add 1 MiB, because the -Xmx value was rounded down.
+        // Allow 1 MiB of slack, because the pod's -Xmx value was rounded down to whole MiB.
         return heap.find() && heapMib * 4 <= (Long.parseLong(heap.group(1)) + 1) * 5;
     }
 

@@ -13,8 +13,8 @@ final class NodeProbes {
 
     private static final int START_SECONDS = 120;
 
-    /// Liveness fails after 6 x 5 s: long enough for a paused process or machine to recover, which a deadlock never
-    /// does.
+    /// The interval of the liveness probe. Six failures (30 s) restart the container. That gives a paused process
+    /// or machine time to recover, but still ends a deadlock.
     private static final int LIVENESS_PERIOD_SECONDS = 5;
 
     private static final int LIVENESS_FAILURES = 6;

@@ -55,13 +55,14 @@ public final class NodeSecret {
                 .build();
     }
 
-    /// The Secret key with the backup passwords, one per line. It shares a Secret with the runtime configuration, so
-    /// that both change atomically.
+    /// Returns the Secret key with the passwords that backup Jobs log in with, one per line. The nodes'
+    /// configuration is in the same Secret, so that both change atomically.
     static AuthSpec.SecretRef backupReference(RedisReplicaSet set) {
         return new AuthSpec.SecretRef(Names.profileSecret(set.getMetadata().getName()), BACKUP_KEY);
     }
 
-    /// Builds the Secret with the runtime configuration and the matching backup passwords.
+    /// Builds the Secret that holds the nodes' settings and users (`text`), and the passwords that backup Jobs log
+    /// in with (`ofBackups`).
     public static Secret ofProfile(RedisReplicaSet set, String text, List<String> ofBackups) {
         return holding(set, backupReference(set), String.join("\n", ofBackups))
                 .edit()

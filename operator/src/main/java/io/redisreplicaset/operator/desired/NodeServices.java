@@ -31,11 +31,11 @@ public final class NodeServices {
                 .toList();
     }
 
-    /// The four Services that every set has.
+    /// Builds the four Services that every replica set has: master, read-only, per-pod DNS and Sentinel.
     ///
-    /// @param podsAreLabelled whether every pod has [Labels#REACHABLE]. Pods of an earlier release get it while
-    ///     they run, and until then a selector with it would leave Sentinel clients without an address
-    /// @param masterServesReads whether `<set>-ro` selects the master
+    /// @param podsAreLabelled whether all pods have the [Labels#REACHABLE] label, which older pods lack at first.
+    ///     Only then does the Sentinel Service select by it, so that it is never left without endpoints
+    /// @param masterServesReads whether the read-only Service routes to the master
     public static List<Service> required(RedisReplicaSet set, boolean podsAreLabelled, boolean masterServesReads) {
         String name = set.getMetadata().getName();
         Service sentinel = sentinel(set);
@@ -49,7 +49,7 @@ public final class NodeServices {
         return withFamilies(set, List.of(master(set), readers, nodes(set), sentinel));
     }
 
-    /// The Services that exist only while the spec lists them.
+    /// Builds the optional Services that the spec enables: `<set>-all`, and the aliases of the master's Service.
     public static List<Service> optional(RedisReplicaSet set) {
         ServiceTemplate template = set.getSpec().services().allNodes();
         Stream<Service> allNodes = template == null ? Stream.empty() : Stream.of(allNodes(set, template));
@@ -57,10 +57,11 @@ public final class NodeServices {
         return withFamilies(set, Stream.concat(allNodes, aliases).toList());
     }
 
-    /// Whether `<set>-ro` selects the master: in a set of one, and after a scale-up until the first replica is ready.
-    /// A larger set never falls back to its master, which might not bear the readers' load.
+    /// Whether the read-only Service routes to the master. It does if the master is the only node, and after a
+    /// scale-up until the first replica is ready. Reads never fall back to the master otherwise, because they could
+    /// overload it.
     ///
-    /// @param present `<set>-ro` as the cluster has it
+    /// @param present the existing read-only Service, `<set>-ro`
     public static boolean masterServesReads(RedisReplicaSet set, Optional<Service> present, List<Pod> pods) {
         boolean selectsMaster = present.map(service -> service.getSpec().getSelector())
                 .filter(selector -> NodeRole.MASTER.word().equals(selector.get(Labels.ROLE)))
@@ -115,8 +116,11 @@ public final class NodeServices {
         return service;
     }
 
-    /// Selects the master port of every data node, so a change of master changes no endpoint. Readiness is ignored: a
-    /// replica that has lost its master is not ready, and a load balancer would need minutes to register it again.
+    /// Builds the Service over all data nodes. Each node forwards clients to the master, so a change of master
+    /// changes no endpoint.
+    ///
+    /// Unready pods are included. Replicas become unready when the master fails, and a load balancer would need
+    /// minutes to register them again.
     private static Service allNodes(RedisReplicaSet set, ServiceTemplate template) {
         String name = set.getMetadata().getName();
         Service service =
@@ -125,8 +129,8 @@ public final class NodeServices {
         return service;
     }
 
-    /// Selects the master by its role label. Like [MasterEndpointSlice] it ignores readiness, which lags behind a
-    /// promotion.
+    /// Builds an extra Service that selects the master by its role label. Like [MasterEndpointSlice], it ignores
+    /// readiness, because a new master can serve before its probe passes.
     private static Service alias(RedisReplicaSet set, String alias) {
         String name = set.getMetadata().getName();
         return new ServiceBuilder()
@@ -149,8 +153,11 @@ public final class NodeServices {
                 port(NodePorts.ADMIN_NAME, NodePorts.ADMIN));
     }
 
-    /// The Sentinel Service. It includes unready pods, because clients need it most when the master has just failed. It
-    /// is headless, so that kube-proxy's one sync per second stays available for the master's Service.
+    /// Builds the Service for Sentinel clients. It includes unready pods, because clients need it most just after
+    /// the master has failed.
+    ///
+    /// It is headless, so kube-proxy ignores it. kube-proxy syncs only once a second, and a sync for this Service
+    /// could delay the switch to a new master.
     static Service sentinel(RedisReplicaSet set) {
         return headless(
                 set,
@@ -205,7 +212,7 @@ public final class NodeServices {
         return port(name, port, name);
     }
 
-    /// @param target the container's port
+    /// @param target the name of the container port that this Service port forwards to
     private static ServicePort port(String name, int port, String target) {
         return new ServicePortBuilder()
                 .withName(name)

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Which objects a set may adopt. Callers ask only about objects with the name of one of the set's children, so a
-/// user's object that merely has the same labels is never adopted.
+/// Decides whether a replica set may become the owner of an existing Kubernetes object. Callers check only objects with
+/// a name that the operator would generate, so a user's object is never adopted just for its labels.
 public final class Ownership {
     private Ownership() {}
 
-    /// Whether the object has the set's labels and no controller, as after a restore or `--cascade=orphan`.
+    /// Whether the object has this replica set's labels but no controlling owner, as after a restore or `kubectl
+    /// delete --cascade=orphan`.
     ///
-    /// An object that a deleted set still owns is no orphan: the garbage collector is about to delete it.
+    /// False if it is still owned by a deleted replica set, because Kubernetes is about to garbage-collect it.
     public static boolean isOrphan(RedisReplicaSet set, HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels != null
@@ -24,7 +25,8 @@ public final class Ownership {
                 && controllers(object).findAny().isEmpty();
     }
 
-    /// Whether the object's controller is another set of the same name, which therefore no longer exists.
+    /// Whether the object belongs to a deleted replica set: its owner has the same name as this one, but a
+    /// different UID.
     public static boolean isOfDeletedSet(RedisReplicaSet set, HasMetadata object) {
         return controllers(object)
                 .anyMatch(owner -> set.getKind().equals(owner.getKind())
@@ -32,7 +34,7 @@ public final class Ownership {
                         && !set.getMetadata().getUid().equals(owner.getUid()));
     }
 
-    /// The owner references of an orphan once the set has adopted it.
+    /// Returns the object's owner references, with the replica set added as its controller.
     public static List<OwnerReference> afterAdoption(RedisReplicaSet set, HasMetadata orphan) {
         return Stream.concat(orphan.getMetadata().getOwnerReferences().stream(), Stream.of(Metadata.owner(set)))
                 .toList();

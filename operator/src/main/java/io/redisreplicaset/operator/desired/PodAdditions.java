@@ -11,7 +11,10 @@ import java.util.Objects;
 final class PodAdditions {
     private PodAdditions() {}
 
-    /// @param pod has only the data node's container, which stays first so that `kubectl logs` defaults to it
+    /// Adds the user's `spec.podTemplate` to a pod.
+    ///
+    /// @param pod must contain only the data node's container, which stays first so that `kubectl logs` defaults to
+    ///     it
     static void add(PodSpecBuilder pod, PodOverrides template) {
         pod.withPriorityClassName(template.priorityClassName())
                 .withRuntimeClassName(template.runtimeClassName())

@@ -13,12 +13,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Decides whether a running pod can be resized in place. If not, it keeps its old revision and is replaced.
+/// Decides whether a running pod can be resized in place, or must be replaced.
 ///
-/// A memory limit never shrinks in place, because the process may already use more. It grows by at most 25%: the JVM
-/// keeps the [NodeMemory] caps that it started with, and these must stay close to a new pod's.
+/// A memory limit is never lowered in place, because the process may already use more. It is raised by at most 25%,
+/// because a running JVM cannot raise its heap and buffer limits ([NodeMemory]) to match.
 public sealed interface PodResize {
-    /// The annotation with the pod's revision hash computed without resources. A pod that lacks it is not resized.
+    /// The pod annotation with a hash of all pod settings except resources. It shows whether only the resources
+    /// have changed. A pod without it is never resized in place.
     String BASE_REVISION = RedisReplicaSet.GROUP + "/base-revision";
 
     /// How long the kubelet may defer or fail a resize before the pod is replaced instead.
@@ -33,6 +34,8 @@ public sealed interface PodResize {
     /// The pod must be re-created to get the desired resources.
     record Impossible(String why) implements PodResize {}
 
+    /// Decides whether the running pod `actual` can get its new resources without a restart.
+    ///
     /// @param wanted the desired pod, built by [NodePods]
     static PodResize between(Pod wanted, Pod actual, Instant now) {
         String base = wanted.getMetadata().getAnnotations().get(BASE_REVISION);

@@ -39,9 +39,10 @@ public final class PodRevision {
 
     private PodRevision() {}
 
-    /// Computes the revision, assuming that any TLS migration has finished.
+    /// Computes the hash of the spec that up-to-date pods carry. Uses the spec's final TLS mode, even if the pods
+    /// are still migrating to it.
     ///
-    /// @param image the pod's effective image
+    /// @param image the container image that the pods should run
     public static String of(RedisReplicaSetSpec spec, String image) {
         return of(spec, image, TlsSetup.wantedBy(spec));
     }
@@ -50,7 +51,7 @@ public final class PodRevision {
         return hash(text(spec, image, tls, spec.resources()));
     }
 
-    /// Computes the revision without `spec.resources`, so that it is equal for pods that differ only in resources.
+    /// Hashes the pod settings except `spec.resources`. Pods that differ only in their resources get the same hash.
     static String apartFromResources(RedisReplicaSetSpec spec, String image, TlsSetup tls) {
         return hash(text(spec, image, tls, null));
     }

@@ -17,8 +17,9 @@ public final class PodSpread {
 
     private PodSpread() {}
 
-    /// The user's constraints, and the defaults for the topology keys that those do not name. The spread over
-    /// Kubernetes nodes is only preferred, so that a set also starts on a one-node cluster.
+    /// Returns the user's topology spread constraints, plus defaults for the topology keys that the user left out.
+    /// By default, spreading over Kubernetes nodes is only a preference, so that the pods also start on a one-node
+    /// cluster.
     static List<TopologySpreadConstraint> of(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
         List<TopologySpreadConstraint> written = set.getSpec().topologySpreadConstraints();

@@ -16,23 +16,24 @@ public final class PvcRequest {
 
     private PvcRequest() {}
 
-    /// Returns the annotation's value: the set's UID, the size and the StorageClass. The UID distinguishes this
-    /// set's PVCs from those of an earlier or copied set.
+    /// Returns the PVC annotation that records what was requested: the replica set's UID, the size and the
+    /// StorageClass. The UID identifies PVCs that an earlier or copied replica set created.
     public static String of(RedisReplicaSet set) {
         PersistenceSpec spec = set.getSpec().persistence();
         return set.getMetadata().getUid() + " " + (spec.enabled() ? bytes(spec.size()) : 0) + " "
                 + Objects.toString(spec.storageClassName(), "(default)");
     }
 
-    /// Whether this replica set created the PVC and now requests a different StorageClass or size, or no persistence.
+    /// Whether the spec's storage settings (size, StorageClass or `enabled`) have changed since this PVC was
+    /// created. Always false for a PVC that another replica set created.
     public static boolean isOutdated(RedisReplicaSet set, PersistentVolumeClaim pvc) {
         String uid = set.getMetadata().getUid();
         String recorded = pvc.getMetadata().getAnnotations().get(ANNOTATION);
         if (recorded != null) {
             return recorded.startsWith(uid + " ") && !recorded.equals(of(set));
         }
-        // PVCs of earlier releases lack the annotation, so compare their spec. A re-created PVC is annotated, so an
-        // admission policy that mutates the spec cannot cause endless re-creation.
+        // Older PVCs have no annotation with the original request, so compare their actual size and class. An admission
+        // policy may have changed those. That causes at most one re-creation, because the new PVC has the annotation.
         PersistenceSpec spec = set.getSpec().persistence();
         boolean isAsWanted = spec.enabled()
                 && (spec.storageClassName() == null

@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Optional;
 
-/// The annotation that requests a rolling restart.
+/// The annotation with which a user requests a rolling restart.
 ///
-/// A pod carries the value that its set had when the pod was created, and is restarted if the set has another one. The
-/// value is not part of [PodRevision], so removing the annotation restarts nothing.
+/// Each new pod copies the annotation from its replica set. When the user sets a new value, the pods with another value
+/// are restarted. Removing the annotation restarts nothing, because it is not hashed into [PodRevision].
 public final class RestartRequest {
     public static final String ANNOTATION = RedisReplicaSet.GROUP + "/restart";
 
@@ -21,7 +21,7 @@ public final class RestartRequest {
                 .filter(value -> !value.isBlank());
     }
 
-    /// Whether the pod predates the replica set's current restart request.
+    /// Whether the pod must restart, because the user requested a rolling restart after it was created.
     public static boolean isDue(RedisReplicaSet set, Pod pod) {
         return on(set).isPresent() && !on(set).equals(on(pod));
     }

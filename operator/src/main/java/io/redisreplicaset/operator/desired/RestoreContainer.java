@@ -20,23 +20,29 @@ public final class RestoreContainer {
     /// The ordinal of the data node that restores the backup.
     public static final int ORDINAL = 0;
 
-    /// Annotation listing the containers that get no AWS identity from the EKS webhook: all but the restore container.
+    /// The annotation that tells EKS which containers must not get AWS credentials. The operator lists every
+    /// container except the one that downloads the backup.
     private static final String SKIP_CONTAINERS = "eks.amazonaws.com/skip-containers";
 
+    /// The location of the backup file to restore.
+    ///
     /// @param sha256 the expected checksum; empty to use the one stored with the backup
     public record Source(BackupStore store, String path, Optional<String> sha256) {}
 
     private RestoreContainer() {}
 
-    /// @param pod built by [NodePods]. Its revision is unchanged, so a restore does not cause a pod replacement
+    /// Returns the pod with an init container that downloads the backup.
+    ///
+    /// @param pod a pod built by [NodePods]. It keeps its revision label, so the extra container triggers no
+    ///     rolling update
     /// @param image the operator's image
     public static Pod addTo(Pod pod, Source source, String image) {
         ContainerBuilder container = TransferContainer.of(NAME, source.store(), true, image)
                 .addToArgs("--path=" + source.path(), "--into=" + NodeArguments.DATA_DIRECTORY)
                 .addAllToArgs(
                         source.sha256().map(sum -> "--sha256=" + sum).stream().toList())
-                // Reuse the data node's resources. The two never run together, so the pod's requests and QoS class are
-                // unchanged.
+                // Give the init container the same resources as the main container. They never run at the same time, so
+                // the pod's total requests and QoS class do not change.
                 .withResources(pod.getSpec().getContainers().getFirst().getResources())
                 .addToVolumeMounts(NodeContainer.mount(NodeContainer.DATA_VOLUME, NodeArguments.DATA_DIRECTORY, false));
         PodBuilder restoring = pod.edit()
@@ -62,13 +68,14 @@ public final class RestoreContainer {
                 .collect(Collectors.joining(","));
     }
 
-    /// Whether this is the restore container. It uses the common transfer container name; [#NAME] is only its
-    /// subcommand.
+    /// Whether this is the init container that restores a backup. The container is named `transfer`; [#NAME] is
+    /// only the subcommand that it runs.
     public static boolean isRestore(ContainerStatus container) {
         return TransferContainer.NAME.equals(container.getName());
     }
 
-    /// Whether the pod has an unfinished restore whose settings differ from the desired ones.
+    /// Whether the pod is still trying to restore a backup with settings, such as the file path, that the spec no
+    /// longer asks for.
     public static boolean isOutdated(Pod pod, Optional<Source> wanted) {
         Optional<Container> present = pod.getSpec().getInitContainers().stream()
                 .filter(container -> container.getName().equals(TransferContainer.NAME))

@@ -7,17 +7,17 @@ import io.redisreplicaset.operator.api.PodOverrides;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import java.util.List;
 
-/// The location of a data node's scratch files: the JVM's temporary files and the copy of the runtime configuration.
-/// The root file system is read-only.
+/// Where a data node writes temporary files, since its root file system is read-only. These are the JVM's temporary
+/// files and a copy of the node's current configuration.
 ///
-/// The copy holds credentials. It must survive a container restart, and stay out of the data volume, which is
-/// snapshotted and which sidecars may read.
+/// That copy must survive a container restart. It holds credentials, so it must not be on the data volume, where
+/// VolumeSnapshots and sidecars could expose it.
 enum ScratchSpace {
-    /// An emptyDir at `/tmp`, which no other container may mount.
+    /// Temporary files go to an emptyDir at `/tmp`, which only the data node's container may mount.
     EMPTY_DIR,
 
-    /// Uses `/dev/shm` for the configuration copy and the data volume for the JVM. This avoids an emptyDir, for which
-    /// `kubectl drain` needs `--delete-emptydir-data`.
+    /// The node saves its current configuration in `/dev/shm`, and the JVM's temporary files on the data volume.
+    /// The pod then needs no emptyDir, so `kubectl drain` works without `--delete-emptydir-data`.
     NO_VOLUME;
 
     private static final String VOLUME = "tmp";

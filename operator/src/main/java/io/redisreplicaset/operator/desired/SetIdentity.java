@@ -6,13 +6,15 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Map;
 import java.util.Optional;
 
-/// The `setId` that data nodes are started with and store on their disks.
+/// The id that ties data nodes and their disks to one replica set. A node rejects disks and commands with a different
+/// id.
 ///
-/// It is the replica set's UID, unless the set reuses the PVCs or pods of an earlier one. It then inherits that id,
-/// because data nodes reject disks and commands with a different one. The operator writes the inherited id to an
-/// annotation before creating any pod, and again if the annotation is lost.
+/// The id is normally the resource's UID. A replica set that reuses an earlier one's PVCs or pods takes over the
+/// earlier id. The operator saves that id in an annotation before creating any pod, and restores the annotation if it
+/// is lost.
 public final class SetIdentity {
-    /// On a replica set, the inherited id. On a PVC, the id of the replica set whose data it holds.
+    /// The annotation that holds a replica set id. On a PVC, it identifies whose data the volume holds. On a
+    /// replica set, it is the id taken over from an earlier one whose PVCs or pods are reused.
     public static final String ANNOTATION = RedisReplicaSet.SET_ID;
 
     private SetIdentity() {}

@@ -29,7 +29,9 @@ public final class TlsSecret {
 
     private TlsSecret() {}
 
-    /// @param files the file contents by Secret key
+    /// Builds a Secret with TLS files.
+    ///
+    /// @param files maps each file name, such as `tls.crt`, to its contents
     public static Secret holding(RedisReplicaSet set, String name, Map<String, String> files) {
         Map<String, String> entries = new TreeMap<>(files);
         entries.replaceAll((_, text) -> NodeSecret.base64(text));

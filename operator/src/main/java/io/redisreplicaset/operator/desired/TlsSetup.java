@@ -13,12 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The TLS settings that a data node reads only at startup. Certificates are excluded, because they are hot-reloaded.
+/// The TLS settings that need a pod restart to change. Certificates are not among them, because nodes reload those
+/// while running.
+///
+/// TLS is turned on or off one mode at a time:
 ///
 /// ```
 /// no ◄──► allowed ◄──► preferred ◄──► required         each arrow is a rolling update
 /// ```
-/// Migration progress is derived from the pods and not stored, so the operator can crash at any point.
+/// The operator reads the current mode from the pods, so it can resume after a crash at any point.
 public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
     public static final TlsSetup PLAIN = new TlsSetup(TlsMode.NO, ClientAuth.NONE);
 
@@ -39,10 +42,12 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
                 : new TlsSetup(tls.allowPlain() ? TlsMode.PREFERRED : TlsMode.REQUIRED, tls.clientAuth());
     }
 
-    /// Returns the TLS settings of the existing pods. A plaintext replica set with no pods and no certificate still
-    /// counts as plaintext, because otherwise its next pod would wait for a certificate.
+    /// Returns the TLS settings of each existing pod.
     ///
-    /// @return sorted by pod name, so that the result is deterministic
+    /// If a plaintext replica set has lost all its pods and has no certificate yet, returns one plaintext entry.
+    /// Its next pod can then start without waiting for a certificate.
+    ///
+    /// @return the settings, sorted by pod name to be deterministic
     public static List<TlsSetup> present(List<Pod> pods, RedisReplicaSetStatus status, boolean isCertified) {
         TlsStatus tls = status.tls();
         boolean ranPlain = status.rootEpoch() > 0 && (tls == null || tls.mode() == TlsMode.NO);
@@ -76,11 +81,11 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
         return Collections.indexOfSubList(arguments, List.of(directive, value)) >= 0;
     }
 
-    /// Returns the settings for new pods while migrating to these settings: at most one mode away from any existing
-    /// pod.
+    /// Returns the TLS settings for new pods, as the next step towards these settings. The mode differs from every
+    /// existing pod's by at most one step, so that all nodes can still connect.
     ///
     /// @param present the settings of all pods, including terminating ones
-    /// @param isCertified whether the certificate is valid; if not, no change that depends on it is started
+    /// @param isCertified whether a valid certificate exists; if not, no step that needs one is started
     public TlsSetup nextFrom(Collection<TlsSetup> present, boolean isCertified) {
         if (present.isEmpty()) {
             return this;
@@ -95,8 +100,8 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
         return new TlsSetup(Collections.min(List.of(next, highest.mode)), hasBegun ? clientAuth : highest.clientAuth);
     }
 
-    /// Whether to advertise TLS to applications. The result flips only when every pod accepts the new kind of
-    /// connection.
+    /// Whether applications should be told to connect with TLS. When TLS is being turned on, this becomes true once
+    /// all pods accept TLS. When it is being turned off, this becomes false once all pods accept plaintext.
     public boolean isOfferedBy(Collection<TlsSetup> present) {
         return mode == TlsMode.NO
                 ? present.stream().anyMatch(setup -> setup.mode == TlsMode.REQUIRED)

@@ -28,7 +28,8 @@ public final class UserMetadata {
 
     private UserMetadata() {}
 
-    /// The two annotations that list the label keys and the annotation keys of one field of the spec.
+    /// The names of two bookkeeping annotations. They list which labels and which annotations an object got from a
+    /// spec field such as `pvcMetadata`.
     private record KeyRecord(String labels, String annotations) {
         static KeyRecord named(String field) {
             String prefix = RedisReplicaSet.GROUP + "/" + field;
@@ -70,12 +71,14 @@ public final class UserMetadata {
         return PVC.addTo(metadata, spec.pvcMetadata());
     }
 
-    /// The annotations that record the keys of `spec.podLabels` and `spec.podAnnotations`.
+    /// Returns bookkeeping annotations that list the keys in `spec.podLabels` and `spec.podAnnotations`. They let
+    /// the operator remove a key from the pod when it is removed from the spec.
     static Map<String, String> remembered(RedisReplicaSetSpec spec) {
         return POD.of(new MetadataSpec(spec.podLabels(), spec.podAnnotations()));
     }
 
-    /// Calls [#updated] for an object whose only user metadata is `spec.inheritedMetadata`.
+    /// Applies the labels and annotations in `spec.inheritedMetadata` to `actual`, using [#updated]. Only for
+    /// objects that get no other metadata from the user.
     public static Optional<ObjectMeta> inheritedBy(RedisReplicaSetSpec spec, ObjectMeta actual) {
         return updated(inherited(spec).build(), actual);
     }
@@ -91,8 +94,8 @@ public final class UserMetadata {
         return updated.equals(actual) ? Optional.empty() : Optional.of(updated);
     }
 
-    /// Returns `desired`, but keeps the user's and third parties' labels and annotations as they are in `actual`. Used
-    /// for writes that must not fail because the API server rejects a user's label or annotation.
+    /// Returns metadata that updates only the operator's own labels and annotations. All others stay as they are in
+    /// `actual`. An invalid label or annotation from the user then cannot make the write fail.
     public static ObjectMeta unchanged(ObjectMeta desired, ObjectMeta actual) {
         ObjectMeta own = desired.edit().build();
         labelKeys(desired).forEach(own.getLabels()::remove);
@@ -124,7 +127,8 @@ public final class UserMetadata {
                 .toList();
     }
 
-    /// Returns the keys of the user's annotations, plus those of the bookkeeping annotations that list them.
+    /// Returns the keys of all annotations that the object got from the user's spec. Also includes the operator's
+    /// own annotations that keep track of the user's keys.
     static List<String> annotationKeys(ObjectMeta metadata) {
         return RECORDS.stream()
                 .flatMap(record -> Stream.concat(

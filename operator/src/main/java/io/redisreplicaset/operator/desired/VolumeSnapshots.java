@@ -34,8 +34,8 @@ public final class VolumeSnapshots {
                 .build();
     }
 
-    /// Returns the VolumeSnapshot to restore as the first PVC's `dataSource`. The other PVCs start empty, because
-    /// cloned disks would share the node id that identifies a voter in elections.
+    /// Returns the VolumeSnapshot to use as the `dataSource` of the first node's PVC. The other PVCs start empty,
+    /// because each disk stores a node id that must be unique in elections.
     static Optional<TypedLocalObjectReference> source(RedisReplicaSet set) {
         return Optional.ofNullable(set.getSpec().persistence().fromVolumeSnapshot())
                 .filter(_ -> set.restoresVolumeSnapshot())

@@ -22,12 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Updates the set's status when a data node reports being master of a later epoch (election term) than the recorded
-/// master. This happens if the operator crashed between promoting and recording, or if the status was lost or restored
-/// from a backup.
+/// Corrects the replica set's status when a node turns out to be a newer master than the one named there. This happens
+/// if the operator crashed right after a promotion, or if the status was lost or restored from a backup.
 ///
-/// A promotion may also take effect after another operator has aborted its election. That is reported as a normal
-/// failover.
+/// It also happens if a promotion takes effect after another operator has aborted the election. That case is reported
+/// as a normal failover.
 final class Adoption {
     private final ClusterView view;
 
@@ -70,9 +69,10 @@ final class Adoption {
         return new FailoverStep(List.of(save), memory, Phase.RUNNING, words);
     }
 
-    /// Finds the aborted election that nevertheless promoted `master`, so that it can be reported. If this process
-    /// never saw it, a new master is assumed to mean a failover, and an unchanged master a voter change, which is
-    /// not reported.
+    /// Returns the election that promoted `master` despite being aborted, so that it can be reported.
+    ///
+    /// If this operator never saw that election, it assumes a failover if the master has changed. Otherwise it
+    /// assumes that only the voting nodes changed, and returns empty.
     private Optional<Attempt> closedAttempt(MasterRecord master, CoordinatorState memory) {
         if (master.epoch() != view.record().targetedEpoch()) {
             return Optional.empty();
@@ -99,8 +99,8 @@ final class Adoption {
                 view.now()));
     }
 
-    /// Returns the voters that the master reports. A voter that neither the coordinator nor the master has reached is
-    /// identified only by its disk id.
+    /// Returns the voting nodes as the master lists them, by disk id. A node's name is added if the operator or the
+    /// master has been in contact with it.
     private VoterGroup votersOf(NodeStatus master) {
         Map<String, String> names = new HashMap<>();
         for (PeerReport peer : master.peers()) {

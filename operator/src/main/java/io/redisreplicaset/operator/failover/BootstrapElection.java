@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The bootstrap election of a replica set without voters: it is new, or all voters have lost their disks.
+/// Elects the first master of a replica set that is new, or whose voting nodes have all lost their disks.
 ///
-/// @param promisers the nodes that promised the new epoch, sorted by ordinal
+/// @param promisers the nodes that have voted in this election, sorted by ordinal
 record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candidate> promisers) {
     /// Returns a data-loss risk that needs the user's approval, or empty if there is none.
     Optional<String> risk() {
@@ -38,14 +38,14 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                                 candidate.voter().name() + " is empty and may have lost data: its process was killed");
     }
 
-    /// Whether an empty node may have lost data: it was killed, and it has voted in an epoch that the set's status
-    /// does not know, which proves that the set ran before.
+    /// Whether a node may be empty because it lost its data, and not because it is new. True if it was killed and
+    /// has voted in an election that the status does not know. That vote proves that the replica set ran before.
     private boolean mayHaveLostData(NodeStatus status) {
         return !status.intact() && status.promisedEpoch() > view.record().epoch();
     }
 
-    /// Whether a restore must still wait for node 0, which starts only once it has the backup. All other nodes are
-    /// empty.
+    /// Whether the first election must wait for node 0, which is still downloading the backup to restore. Any other
+    /// node would become a master without data.
     private boolean lacksTheBackup() {
         return view.intent().isRestored()
                 && !view.record().isInitialized()
@@ -73,9 +73,11 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                 .orElseGet(() -> new ElectionResult.Lacking("no data node answers", false));
     }
 
-    /// Elects the first master after a VolumeSnapshot restore. The voters on the volume belong to another replica set,
-    /// and this one has acknowledged no write, so they are ignored. Waits for the restored node, to avoid starting
-    /// empty.
+    /// Elects the first master after a VolumeSnapshot restore. Waits for the restored node, so that no empty node
+    /// wins.
+    ///
+    /// The list of voting nodes on the restored volume is ignored. It belongs to the original replica set, and this
+    /// one has no acknowledged writes to protect yet.
     ElectionResult restored() {
         int needed = view.intent().replicas() / 2 + 1;
         return promisers.stream()

@@ -12,23 +12,23 @@ import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Ranks the candidates for promotion, best first:
+/// Ranks the candidates for master. In order of importance, it prefers a node that:
 ///
-/// 1. a node with replication history before an empty one;
-/// 2. the most up to date, by history epoch and then by offset;
-/// 3. not busy, then not stalled;
-/// 4. not leaving, since that would need another change of master immediately;
-/// 5. the attempt's preferred target;
-/// 6. not running a script, then running the desired durability mode;
-/// 7. the lower `replica-priority`, with 0 last;
-/// 8. the lower ordinal.
+/// 1. has replicated data, and is not empty;
+/// 2. has the latest writes, by epoch (election term) and then by offset;
+/// 3. is not stuck in a long command, and then one whose replication has not stalled;
+/// 4. is not going out of service, which would force another change of master;
+/// 5. was requested as the new master;
+/// 6. is not running a script, and then one that uses the spec's durability mode;
+/// 7. has the lower `replica-priority`, with 0 last;
+/// 8. has the lower ordinal.
 ///
 /// The first two protect data and are never overridden; the rest are preferences.
 final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
-    /// A node that promised the new epoch, with the status that it reported.
+    /// A node that has voted in this election and could become master, with the status that it reported.
     ///
-    /// @param isLeaving it is terminating, or fenced by annotation, and would need an immediate switchover
-    /// @param isBusy it is in a long command and cannot serve as master now
+    /// @param isLeaving it is terminating or the user took it out of service, so it could not stay master
+    /// @param isBusy it is running a long command and cannot serve as master now
     /// @param runsOtherMode its durability mode differs from the spec
     record Candidate(
             Voter voter,
@@ -50,7 +50,8 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                             .isPresent());
         }
 
-        /// Predicts the candidate's state after it has voted: the FENCE command kills a script that has not written.
+        /// Returns the candidate as it will be after voting. The vote request (FENCE) kills a running script
+        /// that has not written anything, so such a node will no longer be busy.
         Candidate onceFenced(ClusterView view) {
             boolean isFreed = status.activity().work() == Activity.Work.KILLABLE_SCRIPT
                     && !view.busyNodes().isOverdue(status);
@@ -62,8 +63,8 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
             return status.activity().isOccupied() && status.activity().work() != Activity.Work.COMMAND;
         }
 
-        /// The epoch in which the node's data set began from empty; it distinguishes unrelated data sets. For
-        /// an empty node, the epoch of the current election.
+        /// Returns the epoch (election term) in which this node's data set was first created. Nodes with
+        /// different values hold unrelated data. An empty node gets the current election's epoch.
         long rootEpoch(SetRecord record) {
             return status.rootEpoch() > 0
                     ? status.rootEpoch()

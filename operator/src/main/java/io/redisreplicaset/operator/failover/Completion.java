@@ -16,10 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finishes an election whose winner is now master: repoints the replicas, routes clients, and records the master.
-/// These run in parallel, and the topology planner later repairs anything missed. It also sets the pod labels that do
-/// not route clients, so that they do not delay writes waiting for a replica. Any operator process may finish any
-/// election.
+/// Finishes an election after the winner has become master. In parallel, it points the replicas and the clients to the
+/// new master, and updates the status. Any operator process may do this for any election.
+///
+/// The topology planner later repairs anything that was missed. Pod labels that do not affect routing are also left to
+/// the planner, so that they do not delay writes that wait for a replica.
 final class Completion {
     private final ClusterView view;
     private final Attempt attempt;
@@ -53,7 +54,8 @@ final class Completion {
 
     private List<Action> labels(ObservedNode node) {
         List<Action> actions = new ArrayList<>();
-        // Remove stale master labels first, in case the actions run in order: those labels misroute writes.
+        // Remove the master label from other nodes before labelling the new master, because it sends writes to the
+        // wrong node. This order matters if actions run one by one.
         view.observed().nodes().stream()
                 .filter(other -> !other.name().equals(target.name()))
                 .filter(other -> other.label().equals(Optional.of(NodeRole.MASTER)))

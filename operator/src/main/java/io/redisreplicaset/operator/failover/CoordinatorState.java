@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A coordinator's in-memory state for one replica set. It is not needed for safety: with empty state, a coordinator
-/// only waits a little longer before it takes over unfinished work.
+/// What the operator remembers about one replica set between failover steps. Losing it is safe: the operator then only
+/// waits a little longer before it resumes unfinished work.
 ///
-/// @param coordinator this process's id, used in promises and attempts
+/// @param coordinator this operator process's id, which nodes grant their votes to
 /// @param watchingSince when it first observed the replica set
-/// @param master the recorded master's epoch, and when it was first observed
-/// @param attempt the open attempt's stage, and when it was first observed
-/// @param uncommitted the master epoch with an uncommitted voter change, and when it was first observed
-/// @param lostDisks see [LostDisks]
-/// @param failures the number of consecutive failed attempts
-/// @param backOffUntil the earliest time for a new attempt
-/// @param missed switchovers aborted before any fencing; not counted in `failures`
-/// @param lastBusy by name, when each of the [#recentlyBusy] data nodes was last seen in a long command
+/// @param master the current master's epoch (election term), and when it was first observed
+/// @param attempt the running election's stage, and when it was first observed
+/// @param uncommitted the epoch of an unfinished change of the voting nodes, and when it was first observed
+/// @param lostDisks the ids of permanently lost disks; see [LostDisks]
+/// @param failures the number of consecutive failed elections
+/// @param backOffUntil the earliest time for a new election
+/// @param missed the switchovers aborted before voting began; not counted in `failures`
+/// @param lastBusy when each [#recentlyBusy] node was last seen in a long command, by node name
 public record CoordinatorState(
         String coordinator,
         Instant watchingSince,
@@ -41,12 +41,13 @@ public record CoordinatorState(
         MissedSwitchovers missed,
         OutageMemory outage,
         Map<String, Instant> lastBusy) {
-    /// A master's epoch, and when this coordinator first observed it.
+    /// The epoch (election term) of a master, and when this operator process first saw that epoch.
     public record SeenMaster(long epoch, Instant since) {}
 
-    /// The stage of the election in progress, and when this process first observed that stage.
+    /// The stage of the running election, and when this operator first saw that stage.
     ///
-    /// @param targetFarAt when the switchover target last lagged too far behind for the master to pause writes
+    /// @param targetFarAt in a switchover, the last time that the future master's replication lag was too large to
+    ///     proceed
     public record SeenAttempt(long epoch, FailoverStage stage, Instant since, Optional<Instant> targetFarAt) {}
 
     public static CoordinatorState fresh(String coordinator, Instant now) {
@@ -71,7 +72,8 @@ public record CoordinatorState(
         Optional<SeenAttempt> seen = record.attempt()
                 .map(open -> attempt.filter(known -> known.epoch() == open.epoch() && known.stage() == open.stage())
                         .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty())));
-        // Restart the voter-change timeout in each new epoch, because the master must commit its voter list again.
+        // Track how long a change of the voting nodes has been pending. The timer restarts after each election, because
+        // the master must then replicate the list of voters again.
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         Optional<SeenMaster> waiting = record.unfinished()
                 .map(_ -> uncommitted
@@ -91,8 +93,8 @@ public record CoordinatorState(
                 lastBusy);
     }
 
-    /// Returns a copy with the time of the master's latest reply. The caller supplies it, because the master is
-    /// polled more often than the state machine runs.
+    /// Returns a copy that records when the master last replied to the operator. The state machine cannot track
+    /// this itself, because it does not run after every poll.
     public CoordinatorState withMasterSign(Optional<MasterSign> sign) {
         return with(outage.with(sign));
     }
@@ -135,8 +137,8 @@ public record CoordinatorState(
                 Map.copyOf(seen));
     }
 
-    /// Data nodes that are in a long command, or were within twice the detection timeout. Links, heartbeats and the
-    /// readiness probe take that long to recover.
+    /// Returns the nodes that are running a long command, or did so recently. "Recently" is twice the failure
+    /// detection timeout, which replication, heartbeats and the readiness probe need to recover.
     Set<String> recentlyBusy() {
         return lastBusy.keySet();
     }
@@ -219,12 +221,12 @@ public record CoordinatorState(
                 lastBusy);
     }
 
-    /// When the current uncommitted voter change was first observed.
+    /// Returns when the operator first saw the pending change to the list of voting nodes; empty if none is pending.
     Optional<Instant> unfinishedSince() {
         return uncommitted.map(SeenMaster::since);
     }
 
-    /// The time since this coordinator first observed the recorded master's epoch.
+    /// Returns how long ago this operator process learned of the current master's election.
     Duration mastershipAge(Instant now) {
         return master.map(seen -> Duration.between(seen.since(), now)).orElse(Duration.ZERO);
     }

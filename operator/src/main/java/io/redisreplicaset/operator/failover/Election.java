@@ -23,31 +23,32 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Evaluates one election: which nodes to ask for a vote, whether the votes form a quorum, and which node wins. A vote
-/// is a durable promise to reject earlier epochs, and fences the node: it stops accepting writes.
+/// Evaluates one election: which nodes to ask for a vote, whether enough have voted, and which node wins. A node that
+/// votes stops accepting writes, and permanently rejects the masters of earlier elections.
 ///
-/// It runs twice. A forecast first counts every responsive node that could vote, so that no node is fenced for an
-/// election that must fail. The second run counts the actual votes.
+/// Each election is evaluated twice. First, a forecast assumes that every available node votes, so that writes are not
+/// stopped for an election that must fail. Then the actual votes are counted.
 final class Election {
     private final ClusterView view;
     private final FailoverKind kind;
     private final Optional<Voter> preferred;
     private final Optional<VoterGroup> wantedVoters;
     private final boolean bootstrapWaitOver;
-    /// The voter list found in the nodes' own data, used if the set's status is lost or stale. Present until a
-    /// write quorum of those voters has confirmed a new master's epoch.
+    /// The list of voting nodes, recovered from the nodes' own data because the replica set's status was lost or
+    /// outdated. Empty in the normal case, and again once a majority of them has confirmed a new master.
     private final Optional<LatestMarker> unrecorded;
 
     /// @param preferred the node that wins a tie
-    /// @param wantedVoters the new voters, for a voter change
-    /// @param bootstrapWaitOver whether bootstrap may stop waiting for the remaining nodes
+    /// @param wantedVoters the new list of voting nodes, if this election changes that list
+    /// @param bootstrapWaitOver whether a new replica set may elect its first master without waiting for all nodes
     Election(
             ClusterView view,
             FailoverKind kind,
             Optional<Voter> preferred,
             Optional<VoterGroup> wantedVoters,
             boolean bootstrapWaitOver) {
-        // Recover the voter list from the nodes' data, except for a voter change, where only the master votes.
+        // If the status is lost or outdated, recover the list of voting nodes from the nodes' data. An election that
+        // only changes that list skips this, because the master alone votes in it.
         this.unrecorded = kind == FailoverKind.VOTERS ? Optional.empty() : LatestMarker.ofUnknownPredecessor(view);
         this.view = unrecorded
                 .map(marker -> view.with(view.record().withVoters(marker.voters(), Optional.empty())))
@@ -58,8 +59,8 @@ final class Election {
         this.bootstrapWaitOver = bootstrapWaitOver;
     }
 
-    /// Whether the user's allow-data-loss annotation applies. Its value is an epoch, and it expires once a master
-    /// is chosen in a later one.
+    /// Whether the user has approved data loss with the `allow-data-loss` annotation. The annotation names an epoch
+    /// (election term), and is valid only until a later election chooses a master.
     static boolean dataLossIsAllowed(ClusterView view) {
         SetRecord record = view.record();
         return view.intent().allowDataLoss().isPresent()
@@ -71,7 +72,8 @@ final class Election {
     List<ObservedNode> electorate() {
         List<ObservedNode> nodes = view.observed().nodes();
         if (kind == FailoverKind.VOTERS) {
-            // A voter change asks only the master: it holds every committed write unless it has restarted.
+            // Changing the list of voting nodes needs only the master's vote, because a master that has not restarted
+            // holds every committed write.
             return nodes.stream()
                     .filter(node -> preferred
                             .filter(voter -> voter.name().equals(node.name()))
@@ -97,17 +99,19 @@ final class Election {
                 : result;
     }
 
-    /// Returns why a switchover or voter change would lack a quorum of votes, so that no node stops serving in
-    /// vain. Picks no winner, because the intended master has yet to catch up.
+    /// Checks that a planned election, such as a switchover, could get enough votes, so that writes are not stopped
+    /// in vain. Returns the reason if it could not. It picks no winner, because the future master has yet to catch
+    /// up.
     ///
-    /// @param isCounted selects the nodes to count
+    /// @param isCounted selects the nodes whose votes to count
     Optional<String> lackingPromises(Predicate<ObservedNode> isCounted) {
         Map<String, Candidate> voters = promisers(isCounted, this::canPromise, true);
         voters.keySet().removeIf(id -> !view.record().isVoter(id));
         return rule(voters).lacking(view.record().groups()).map(lacking -> lacking + unableToPromise());
     }
 
-    /// Returns a message suffix that lists the reachable nodes that cannot vote, due to a long command or a disk error.
+    /// Lists the nodes that are reachable but cannot vote, because of a long command or a disk error. The text is
+    /// appended to the message about missing votes.
     private String unableToPromise() {
         return electorate().stream()
                 .flatMap(node -> view
@@ -125,7 +129,8 @@ final class Election {
         return status.canPromise() && !view.busyNodes().cannotPromise(status);
     }
 
-    /// Returns the election result from the votes that nodes have actually granted to `coordinator` for `epoch`.
+    /// Counts the votes that were actually cast, and returns the result. A vote counts only if it is for this
+    /// `epoch` (election term) and was granted to the operator process `coordinator`.
     ElectionResult result(long epoch, String coordinator) {
         Optional<Long> later = electorate().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -165,7 +170,8 @@ final class Election {
                         : amongVoters(promisers));
     }
 
-    /// Makes bootstrap wait a while for all nodes, because a late one may have the most recent data.
+    /// Delays a replica set's first election for a limited time until all nodes are up, because a late node may
+    /// have the newest data.
     private Optional<ElectionResult> waitForAll(int promisers) {
         int wanted = view.intent().replicas();
         int needed = !bootstrapWaitOver ? wanted : unrecorded.isPresent() ? 0 : wanted / 2 + 1;
@@ -176,8 +182,8 @@ final class Election {
                         false));
     }
 
-    /// Whether this bootstrap discards existing voters, which happens only if all their disks are lost. See
-    /// [LostDisks].
+    /// Whether this election starts the replica set over with new voting nodes. That happens only if all previous
+    /// ones have lost their disks; see [LostDisks].
     private boolean discardsVoters(Set<String> promisers) {
         return kind == FailoverKind.BOOTSTRAP
                 && unrecorded.isEmpty()
@@ -213,8 +219,8 @@ final class Election {
                 : chooseOrAskPermission(voters, promisers);
     }
 
-    /// Picks the winner, or waits if only a busy voter has the latest writes. After the busy timeout, the user may give
-    /// up those writes with allow-data-loss.
+    /// Picks the new master. If the only node with the latest writes is stuck in a long command, the election waits
+    /// for it. After `busyTimeoutMillis`, the user can give up those writes with the `allow-data-loss` annotation.
     private ElectionResult chooseOrAskPermission(Map<String, Candidate> voters, Map<String, Candidate> promisers) {
         ElectionResult result = choose(voters);
         boolean isHeldUp = result instanceof ElectionResult.Lacking(String _, boolean isRisk)
@@ -225,8 +231,8 @@ final class Election {
                 : result;
     }
 
-    /// Tries the election without busy nodes, which could not serve, and without a partitioned master, which no replica
-    /// could follow. Returns empty unless the remaining voters form a quorum.
+    /// Tries to elect a master among only the nodes that could serve now. This leaves out nodes stuck in a long
+    /// command, and an old master that the replicas cannot reach. Returns empty if the remaining votes are too few.
     private Optional<ElectionResult> amongThoseThatCanServe(Map<String, Candidate> voters) {
         Map<String, Candidate> eligible = new LinkedHashMap<>(voters);
         eligible.values().removeIf(candidate -> candidate.isBusy() || isPartitionedMaster(candidate, voters.values()));
@@ -237,8 +243,8 @@ final class Election {
         return isEnough && choose(eligible) instanceof ElectionResult.Won won ? Optional.of(won) : Optional.empty();
     }
 
-    /// Returns why the votes are not a quorum, or empty if they are. The quorum is larger if the set's status was
-    /// lost or is stale, because earlier voters may then be unknown.
+    /// Returns why there are too few votes to elect a master, or empty if there are enough. More votes are needed
+    /// if the replica set's status was lost or is outdated, because it may omit some voting nodes.
     private Optional<String> lacking(ElectionRule rule) {
         return unrecorded
                 .filter(_ -> !rule.latestMasterPromised())
@@ -246,8 +252,8 @@ final class Election {
                 .or(() -> rule.lacking(view.record().groups()));
     }
 
-    /// Whether the candidate is a master that most other voters cannot reach. Excludes a restarted master, because its
-    /// peers have had no time to reconnect.
+    /// Whether the candidate is a master that most other voting nodes cannot reach. Always false for a restarted
+    /// master, because the others have had no time to reconnect to it.
     private boolean isPartitionedMaster(Candidate candidate, Collection<Candidate> all) {
         NodeStatus status = candidate.status();
         long longMillis = 2 * view.intent().detectionTimeout().toMillis();
@@ -261,8 +267,8 @@ final class Election {
         return status.isUnbrokenMasterOf(status.epoch()) && disconnected > (all.size() - 1) / 2;
     }
 
-    /// Whether this election replaces a stuck membership change. If neither the old nor the new voters of that
-    /// change can reach a write quorum, a third set of voters, the recovery group, replaces both.
+    /// Whether this election recovers from a stuck change of the voting nodes. A change is stuck if neither the old
+    /// nor the new group has a majority available. A third group, the "recovery group", then replaces both.
     boolean isRecoveryGroup() {
         return kind == FailoverKind.VOTERS
                 && view.record().unfinished().isPresent()
@@ -271,8 +277,8 @@ final class Election {
                         .isPresent();
     }
 
-    /// Whether a write quorum of the voters that replace a stuck membership change has reached the master's final
-    /// offset. Later elections ask only these voters, so they must first hold every committed write.
+    /// Whether a majority of the new voting nodes has fully caught up with the master. They must hold every
+    /// committed write, because later elections will no longer ask the previous voters.
     private boolean newVotersHoldAll(Map<String, Candidate> promisers) {
         VoterGroup group = wantedVoters.orElseThrow();
         Optional<HistoryPosition> masters =
@@ -295,8 +301,8 @@ final class Election {
                 .filter(view::isGone)
                 .map(Voter::nodeId)
                 .collect(Collectors.toSet());
-        // The latest master's vote alone is a quorum, but only if the status really names the latest master. A node
-        // with data from a later epoch proves that it does not.
+        // The most recent master holds every committed write, so its vote alone is enough. First check that it really
+        // is the most recent: no node may have data from a later epoch (election term).
         long latest = view.record().targetedEpoch();
         boolean latestMaster = !view.recordIsBehind()
                 && voters.values().stream()
@@ -312,7 +318,8 @@ final class Election {
                 .noneMatch(candidate -> candidate.status().hasHistory());
     }
 
-    /// Called if all voters are empty: whether the node that restored the backup was lost before any replica synced.
+    /// Whether a restored backup may have been lost with the first master, before any replica copied it. Called
+    /// only when all nodes that voted are empty.
     private boolean backupWasNeverCopied() {
         SetRecord record = view.record();
         return view.intent().isRestored()
@@ -321,15 +328,15 @@ final class Election {
                         .isEmpty();
     }
 
-    /// Whether a non-voter holds data. If so, electing an empty voter would discard that data.
+    /// Whether a node without voting rights holds data. Electing an empty node as master would wipe that data.
     private boolean learnersHoldData() {
         return view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
                 .anyMatch(status -> !view.record().isVoter(status.nodeId()) && status.hasHistory());
     }
 
-    /// Whether waiting cannot bring more votes: every voter can already vote, has lost its disk, or has exceeded
-    /// the busy timeout in one command.
+    /// Whether it is pointless to wait for more votes. True if each voting node is either available already, has
+    /// lost its disk, or has been stuck in a command beyond `busyTimeoutMillis`.
     private boolean noVoterIsPending(List<VoterGroup> groups) {
         return groups.stream()
                 .flatMap(group -> group.voters().stream())
@@ -340,8 +347,9 @@ final class Election {
                                 .isPresent());
     }
 
-    /// Whether the voter list was recovered from the nodes' data, and every pod in the spec can vote. Waiting is
-    /// then pointless: a missing voter was removed by a scale-down or has lost its disk.
+    /// Whether every pod in the spec is able to vote. Applies only if the list of voters had to be recovered from
+    /// the nodes' data. Any voter that is still missing was then scaled away or has lost its disk, so waiting is
+    /// pointless.
     private boolean allDesiredCanPromise() {
         return unrecorded.isPresent()
                 && view.intent().names().stream()
@@ -364,7 +372,8 @@ final class Election {
                 .toList();
         Candidate first = ranked.getFirst();
         boolean isOverdue = view.busyNodes().isOverdue(first.status());
-        // In Async mode, pass over a busy node with the latest writes once the busy timeout has expired.
+        // If the best candidate is stuck in a long command, wait for it until `busyTimeoutMillis`. Then take the next
+        // best, which in Async mode may lack the latest writes.
         Optional<Candidate> best = !first.isBusy()
                 ? Optional.of(first)
                 : ranked.stream()
@@ -404,8 +413,9 @@ final class Election {
                                 .orElse(view.record().rootEpoch());
     }
 
-    /// Chooses the voters that the new master starts with. During an unfinished membership change these must be its
-    /// old or its new voters; the new ones are preferred if they can reach a write quorum now.
+    /// Chooses which nodes have voting rights under the new master. If a change of that list is unfinished, the
+    /// result must be either the old list or the new one. The new list is preferred if a majority of it is
+    /// available.
     private VoterGroup votersToBe(Candidate winner, Set<String> promised) {
         SetRecord record = view.record();
         if (kind == FailoverKind.VOTERS && wantedVoters.isPresent()) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// The current outcome of an election.
 sealed interface ElectionResult {
-    /// The election has a winner, to be promoted with the given voters.
+    /// The election has a winner: `target` becomes master, with `votersToBe` as the voting nodes.
     ///
-    /// @param rootEpoch the epoch in which the winner's replication history began, or will begin
-    /// @param votersBefore how later elections treat the previous voters
+    /// @param rootEpoch the epoch (election term) in which the winner's data set was first created, or will be
+    /// @param votersBefore whether the previous voting nodes still count in later elections
     /// @param dataLoss why data may be lost; empty if it cannot be
     record Won(
             Voter target,
@@ -20,18 +20,19 @@ sealed interface ElectionResult {
             Optional<String> dataLoss)
             implements ElectionResult {}
 
-    /// Whether the previous voters still count in elections after the winner is promoted with new voters.
+    /// An election can change which nodes have voting rights. This says whether later elections still need votes
+    /// from the previous group.
     enum VotersBefore {
-        /// Elections need a quorum of both the old and the new voters, until a write quorum of the new ones has
-        /// replicated the membership change.
+        /// Later elections need a quorum of both the old and the new voting nodes. This lasts until a majority
+        /// of the new ones has replicated the change.
         ARE_ASKED,
 
-        /// The previous voters are ignored: there were none, the new ones hold all their writes, or the user allowed
-        /// data loss.
+        /// Later elections ignore the previous voting nodes. Used if there were none, if the new ones already
+        /// hold all their writes, or if the user approved data loss.
         ARE_DISMISSED,
 
-        /// The previous voters are unknown. Elections need a larger quorum until a write quorum of the new
-        /// voters has replicated the membership change.
+        /// It is unknown which nodes had voting rights before. To be safe, elections need extra votes until a
+        /// majority of the new voting nodes has replicated the change.
         ARE_UNKNOWN
     }
 
@@ -40,6 +41,6 @@ sealed interface ElectionResult {
     /// @param isRisk true if waiting cannot help and proceeding could lose data, so the user must decide
     record Lacking(String why, boolean isRisk) implements ElectionResult {}
 
-    /// A node has already voted in a later epoch, so this election is void.
+    /// This election is void, because a node has already voted in a newer one, numbered `epoch`.
     record Superseded(long epoch) implements ElectionResult {}
 }

@@ -6,20 +6,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The quorum rule: whether enough voters have promised to elect a master from among them. Pure.
+/// Decides whether enough nodes have voted to elect one of them safely. Has no side effects.
 ///
-/// Each voter group needs:
+/// A node is "intact" if it can prove that it holds every write that it acknowledged. Each group of `N` voting nodes
+/// needs:
 ///
-/// - In the quorum modes, `N - W + 1` intact voters. They overlap every write quorum, so one of them holds each
-///   committed write.
-/// - In Async mode, a majority of intact voters, or just one in a group of one or two. It is also enough that all
-///   voters are accounted for, intact or not, since no other node can then hold more.
-/// - Alternatively, in any mode, the promise of the latest master, if it has not restarted or lost data. It holds every
-///   committed write, and its promise ends its epoch.
+/// - In the quorum modes, votes from `N - W + 1` intact nodes. Every committed write is on `W` nodes, so at least one
+///   of those that voted holds it.
+/// - In Async mode, votes from a majority, all intact, or from one intact node if `N` is 1 or 2. It is also enough that
+///   every node has voted or lost its disk, since no other node can then hold more.
+/// - Alternatively, in any mode, the vote of the latest master, if it has not restarted or lost data. It holds every
+///   committed write, and accepts no more after voting.
 ///
-/// @param promisedIntact the ids of the intact voters that promised
-/// @param promised the ids of all voters that promised
-/// @param gone the ids of the voters whose disks no longer exist
+/// @param promisedIntact the ids of the intact nodes that voted
+/// @param promised the ids of all nodes that voted
+/// @param gone the ids of the voting nodes whose disks no longer exist
 /// @param latestMasterPromised whether the last case above applies
 record ElectionRule(
         Durability durability,
@@ -35,7 +36,8 @@ record ElectionRule(
         gone = Set.copyOf(gone);
     }
 
-    /// Returns why a voter group lacks a quorum, or empty if every group has one.
+    /// Returns why there are too few votes, or empty if there are enough. While the list of voting nodes is
+    /// changing, `groups` holds the old and the new list, and each needs a quorum.
     Optional<String> lacking(List<VoterGroup> groups) {
         if (latestMasterPromised) {
             return Optional.empty();
@@ -59,7 +61,8 @@ record ElectionRule(
         };
     }
 
-    /// Whether every voter has either voted or lost its disk, and at least one has voted.
+    /// Whether no vote is outstanding: each node in the group has either voted or lost its disk. At least one must
+    /// have voted.
     boolean allAreAccountedFor(VoterGroup group) {
         return group.nodeIds().stream().allMatch(id -> promised.contains(id) || gone.contains(id))
                 && group.nodeIds().stream().anyMatch(promised::contains);

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The entry point of the failover state machine, which runs the topology planner when idle. `package-info` has the
-/// state diagram.
+/// The failover state machine. It runs elections, and maintains the replication topology between them. `package-info`
+/// has the state diagram.
 ///
-/// A pure function. The coordinator calls it after each new observation, executes the actions in parallel, and feeds
-/// each reply back immediately, so a failover is limited only by its slowest reply.
+/// It only returns actions, and has no side effects. The operator executes them in parallel, and calls it again after
+/// each reply or other change. A failover therefore waits only for its slowest reply.
 public final class FailoverMachine {
     private FailoverMachine() {}
 
@@ -40,7 +40,8 @@ public final class FailoverMachine {
         return SafetyRules.checked(view, watchingBusyNodes(view, step));
     }
 
-    /// Downgrades `Running` to `Degraded` if the master is busy, and schedules the next check of busy nodes.
+    /// Reports the phase `Degraded` instead of `Running` while the master is stuck in a long command. Also
+    /// schedules the next check of any node that is in such a command.
     private static FailoverStep watchingBusyNodes(ClusterView view, FailoverStep step) {
         BusyNodes busy = view.busyNodes();
         Phase phase = step.phase() == Phase.RUNNING && busy.masterIsBusy() ? Phase.DEGRADED : step.phase();
@@ -56,8 +57,9 @@ public final class FailoverMachine {
         return new FailoverStep(actions, step.memory(), step.phase(), step.phaseReason());
     }
 
-    /// Handles an election started by another operator process, whose votes this process may not use. Finishes it
-    /// if the winner is already master. Otherwise waits, then aborts it so that a new election can start.
+    /// Handles an election that another operator process started. If the winner is already master, this process
+    /// finishes the election. Otherwise it waits a while and then aborts it, because it may not use votes granted
+    /// to another process.
     private static FailoverStep foreignAttempt(ClusterView view, Attempt open, CoordinatorState memory) {
         boolean isPromoted = open.stage() == FailoverStage.PROMOTING
                 && open.target()
@@ -79,7 +81,7 @@ public final class FailoverMachine {
                 record.version(),
                 record.withAttempt(Optional.empty()),
                 List.of(OpenAttempt.abortEvent(open, open.coordinator() + " did not finish it"))));
-        // Unpause a master that is still paused for the abandoned switchover.
+        // If the aborted election was a switchover, the master may still have writes paused. Resume them.
         view.servingMaster()
                 .filter(status -> status.writes().paused())
                 .flatMap(_ -> record.master())

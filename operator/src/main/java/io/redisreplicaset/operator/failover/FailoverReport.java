@@ -13,15 +13,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Builds the counter update, duration and Event of a completed change of master. They are part of the compare-and-swap
-/// that records the new master, so exactly one of several operators reports them.
+/// Reports a completed change of master: increments the failover count, computes the duration and builds the Event. All
+/// this is tied to the status update that names the new master. Only one operator can win that update, so nothing is
+/// reported twice.
 final class FailoverReport {
     private final ClusterView view;
     private final Attempt attempt;
     private final Voter target;
     private final long totalMillis;
 
-    /// @param view the cluster state from before the new master is recorded in the status
+    /// @param view the replica set's state while its status still names the old master
     FailoverReport(ClusterView view, Attempt attempt, CoordinatorState memory) {
         this.view = view;
         this.attempt = attempt;
@@ -29,7 +30,8 @@ final class FailoverReport {
         this.totalMillis = memory.owns(attempt) ? totalOfOwnAttempt() : totalFromWitnesses(memory);
     }
 
-    /// Returns the action that persists `next` together with the failover report and its Events.
+    /// Returns the action that writes the new failover state `next` to the status, including `lastFailover`, and
+    /// then emits the Events.
     Action.SaveRecord save(SetRecord next) {
         SetRecord reported = attempt.replacesMaster() ? next.withLastFailover(lastFailover()) : next;
         return new Action.SaveRecord(view.record().version(), reported, events());
@@ -43,19 +45,21 @@ final class FailoverReport {
         return attempt.detectMillis() + Math.max(0, sinceStart - servingMillis());
     }
 
-    /// Derives the duration of another coordinator's failover from the data nodes, because `startedAt` is on a
-    /// different clock. Unknown for a switchover, whose start no data node observes.
+    /// Computes the duration of a failover that another operator process started. That process's clock is not
+    /// comparable, so this measures from the nodes' last contact with the old master. A switchover has no such
+    /// starting point, so its duration is unknown.
     private long totalFromWitnesses(CoordinatorState memory) {
         if (attempt.kind() != FailoverKind.FAILOVER) {
             return LastFailover.UNKNOWN;
         }
         long total = MasterSilence.millis(view, memory) - servingMillis();
-        // A total below the detection time is invalid: some node still reached the old master after it was declared
-        // dead.
+        // A failover cannot take less time than detecting the failure did. Such a result means that some node still
+        // reached the old master after it was declared dead, so report the duration as unknown.
         return total >= Math.max(0, attempt.detectMillis()) ? total : LastFailover.UNKNOWN;
     }
 
-    /// How long the new master has been serving. It is subtracted, so that late recording does not inflate the outage.
+    /// Returns how long the new master has been serving clients. This time is subtracted from the failover's
+    /// duration, so that a late status update does not make the outage look longer.
     private long servingMillis() {
         return view.observed()
                 .statusOf(target)

@@ -5,7 +5,8 @@ import io.redisreplicaset.operator.topology.model.Action;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The output of one state machine step: the actions, the new in-memory state, and the phase with its reason.
+/// One decision of the failover state machine: the actions to execute, the state to remember for the next step, and the
+/// `status.phase` to report.
 public record FailoverStep(List<Action> actions, CoordinatorState memory, Phase phase, String phaseReason) {
     public FailoverStep {
         actions = List.copyOf(actions);
@@ -17,7 +18,7 @@ public record FailoverStep(List<Action> actions, CoordinatorState memory, Phase 
         return new FailoverStep(all, memory, phase, phaseReason);
     }
 
-    /// Returns a copy whose phase reason also mentions a pending change that cannot start yet.
+    /// Returns a copy with `what` appended to the status message, to explain why a pending change cannot start yet.
     FailoverStep butWaiting(String what) {
         return new FailoverStep(actions, memory, phase, phaseReason + "; " + what);
     }

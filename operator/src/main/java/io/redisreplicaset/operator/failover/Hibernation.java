@@ -10,19 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Shuts all data nodes down in an order that preserves every write for the next election.
+/// Shuts down all data nodes for `spec.hibernated`, in an order that loses no write.
 ///
 /// ```
 ///   a majority is synced ─► clear the master's peers ─► stop the master ─► stop the replicas ─► Hibernated
 /// ```
 ///
-/// A master without peers does not wait for a successor: it pauses writes, lets its replicas catch up, and saves. The
-/// stage is derived from the nodes, so any coordinator can resume. Waking up is a normal election among intact voters.
+/// Clearing the master's list of peers stops it from waiting for a successor. It just pauses writes, lets its replicas
+/// catch up, and saves. Progress is read from the nodes, so any operator process can resume the shutdown. Waking up is
+/// a normal election among the nodes that kept all their writes.
 final class Hibernation {
     private Hibernation() {}
 
-    /// Returns the next step of shutting the set down. Must not be called during an election. While shutdown would
-    /// be unsafe, reconciles as usual.
+    /// Returns the next step of shutting down all data nodes. If a shutdown is not safe yet, returns a normal
+    /// reconcile step instead. Must not be called during an election.
     static FailoverStep step(ClusterView view, CoordinatorState memory) {
         Optional<ObservedNode> master = view.record()
                 .master()
@@ -64,8 +65,9 @@ final class Hibernation {
         return majorityHoldsAll ? failingDisks(view) : Optional.of("it requires a master and a synced majority");
     }
 
-    /// Blocks hibernation unless the master and a majority can save. A node exits even if its save fails, and the
-    /// volumes of a replica set tend to fill up together.
+    /// Returns an error if failing disks make a shutdown unsafe. The master and a majority of the nodes must be
+    /// able to save, because a node exits even if its save fails. Volumes of one replica set tend to fill up at the
+    /// same time.
     private static Optional<String> failingDisks(ClusterView view) {
         List<String> failing = view.record().config().voters().stream()
                 .filter(voter -> view.fresh(voter)

@@ -37,9 +37,9 @@ import java.util.stream.Stream;
 /// The failover state machine while no election is in progress: waits, repairs the replication topology, or starts a
 /// failover, switchover or voter change.
 final class IdleState {
-    /// How far the epoch (election term) jumps if the set's status may be stale and a node is unreachable. That
-    /// node may know later epochs, which must not be reused. A master can start epochs on its own, but never this
-    /// many.
+    /// The number of epochs (election terms) to skip if the status may be outdated and a node is unreachable. That
+    /// node may have seen higher epochs, which must not be reused. The gap is larger than the number of epochs that
+    /// a master could start on its own.
     static final long SKIPPED_EPOCHS = 1_000;
 
     private final ClusterView view;
@@ -72,9 +72,9 @@ final class IdleState {
 
     // ------------------------------------------------------------------ a master serves
 
-    /// Decides the next step while the master is not considered dead.
+    /// Decides the next step while the master is healthy, or only suspected to be down.
     ///
-    /// @param suspicion evidence that the master may be down; if present, only essential actions are planned
+    /// @param suspicion the warning Event if the master may be down; non-essential actions are then postponed
     private FailoverStep serving(Optional<Emit> suspicion) {
         if (view.servingMaster().isEmpty()) {
             boolean isWaking = memory.outage().isWaking(record);
@@ -113,7 +113,8 @@ final class IdleState {
             actions.addAll(BusyRestart.plan(view));
         }
         if (possible.isEmpty() && plan.request().isPresent() && !isCareful) {
-            // Continue the rolling update: it may fix the node that blocks the requested switchover or voter change.
+            // The planned election, such as a switchover, cannot start yet. Continue the rolling update meanwhile,
+            // because it may fix the node that is in the way.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
         requests.stream()
@@ -128,9 +129,12 @@ final class IdleState {
         return possible.isPresent() || requests.isEmpty() ? step : step.butWaiting(waitMessage(requests.getFirst()));
     }
 
-    /// Returns a change to try if the planner has none that can start. While a non-urgent switchover waits,
-    /// possibly for minutes, that is a pending voter change. If nothing is planned and a failover passed over the
-    /// preferred replica, it is a switchover to that replica.
+    /// Returns a lower-priority change to try when no planned one can start. There are two cases:
+    ///
+    /// - A non-urgent switchover is waiting, possibly for minutes. A pending change of the voting nodes may go
+    ///   first.
+    /// - Nothing is planned, and a recent failover did not elect the preferred replica. A switchover then makes
+    ///   that replica master.
     private Optional<EpochChangeRequest> fallbackRequest(Plan plan) {
         if (plan.request().isPresent()) {
             boolean mayWait =
@@ -148,7 +152,8 @@ final class IdleState {
                 .flatMap(attempt -> PreferredMaster.afterFailover(view, attempt.from()));
     }
 
-    /// Saves the master's actual durability mode in the status, where an earlier release may have written another one.
+    /// Corrects `status.durability` if it differs from the mode that the master actually runs. An older operator
+    /// may have written a different value.
     private Optional<FailoverStep> recordDurability() {
         return view.servingMaster()
                 .filter(master -> master.epoch() == record.targetedEpoch())
@@ -162,8 +167,8 @@ final class IdleState {
         return "the " + kindOf(request).words() + " waits: " + obstacle(request).orElseThrow();
     }
 
-    /// Finishes a membership change once a write quorum has replicated the master's voter list. From then on, only
-    /// the voters in that list count in elections.
+    /// Completes a change of the voting nodes, once a majority has replicated the master's list of voters. From
+    /// then on, only the nodes in that list count in elections.
     private Optional<FailoverStep> finishVoterChange() {
         NodeStatus master = view.servingMaster().orElseThrow();
         if (record.unfinished().isEmpty() || master.writes().committedEpoch() < master.epoch()) {
@@ -189,9 +194,9 @@ final class IdleState {
                 record.withVoters(committed, Optional.empty()), List.of(event), "the change of voters is committed"));
     }
 
-    /// Recovers from a membership change that cannot reach its write quorum because voters are down. Switches
-    /// between the old and the new voters, if the other group can reach one. If both groups have lost disks,
-    /// proposes a replacement group, under the conditions in [Election].
+    /// Recovers from a change of the voting nodes that is stuck because too many of them are down. The master uses
+    /// either the old or the new list of voters. This switches it to the other list, if a majority of that one is
+    /// available. If both lists have lost disks, it proposes a third; [Election] checks that this is safe.
     private Optional<EpochChangeRequest> stuckVoters() {
         boolean isStuck = memory.unfinishedSince()
                 .filter(since -> !since.plus(Deadlines.VOTER_COMMIT_TIMEOUT).isAfter(view.now()))
@@ -215,8 +220,8 @@ final class IdleState {
                 : TopologyPlanner.fallbackVotersFor(activeGroup, view);
     }
 
-    /// Returns why the requested switchover or voter change could not complete now. Starting it anyway could stop
-    /// the master's writes with no successor.
+    /// Returns why a planned election, such as a switchover, would fail now; empty if it can start. A failed
+    /// election could stop writes on the master without promoting another node.
     private Optional<String> obstacle(EpochChangeRequest request) {
         Optional<Voter> master = record.master().map(MasterRecord::node);
         if (view.busyNodes().masterIsOccupied()) {
@@ -237,9 +242,11 @@ final class IdleState {
         };
     }
 
-    /// Chooses the kind of election for a request. A voter change normally needs only the master's vote. If a later
-    /// election has already chosen a winner, only the other voters know whether it was promoted, so a full election
-    /// is held. The current master wins that if it is the most up to date.
+    /// Chooses the kind of election for a planned change.
+    ///
+    /// Changing the list of voting nodes normally needs only the master's vote. But if a newer election has chosen
+    /// a winner, only the other nodes know whether it became master. A full election is then held, which the
+    /// current master wins if it has the latest writes.
     private FailoverKind kindOf(EpochChangeRequest request) {
         boolean isLatest = record.master().orElseThrow().epoch() == record.targetedEpoch() && !view.recordIsBehind();
         return switch (request) {
@@ -248,7 +255,7 @@ final class IdleState {
         };
     }
 
-    /// Starts the switchover or voter change that the planner requested.
+    /// Starts a planned election, which either moves the master role to another node or changes which nodes may vote.
     private FailoverStep startChange(EpochChangeRequest request) {
         Voter master = record.master().orElseThrow().node();
         return switch (request) {
@@ -304,7 +311,8 @@ final class IdleState {
         };
     }
 
-    /// Whether the election after a hibernation is only waiting for data nodes to start. This is not an outage.
+    /// Whether the replica set is resuming after `spec.hibernated`, and lacks a master only because its nodes are
+    /// still starting. This is not reported as an outage.
     private boolean isStillWaking() {
         return memory.outage().isWaking(record)
                 && view.wantedNodes().stream()
@@ -318,8 +326,8 @@ final class IdleState {
                                 instanceof ElectionResult.Lacking);
     }
 
-    /// Resumes writes on a master that stopped them for an aborted election, but could not write its vote to disk.
-    /// This is safe because no node has voted in a later epoch, and no successor was chosen.
+    /// Lets the master accept writes again after an aborted election. It had stopped writes in order to vote, but
+    /// failed to save its vote to disk. Resuming is safe only if no node has voted and no successor was chosen.
     private List<Action> unfenceMaster() {
         return record.master().stream()
                 .filter(master -> master.epoch() == record.targetedEpoch())
@@ -335,7 +343,8 @@ final class IdleState {
                 .toList();
     }
 
-    /// Whether an election is allowed. Even with failover disabled, a restarted master may be re-elected.
+    /// Whether the operator may elect a master now. If automatic failover is disabled, it still may once the old
+    /// master is back, so that this node can be re-elected.
     private boolean mayFailOver() {
         return view.intent().failoverEnabled()
                 || record.master()
@@ -388,8 +397,9 @@ final class IdleState {
         };
     }
 
-    /// Returns when the newest data node appeared; with a custom configuration that is long after the first. Ignores
-    /// crash-looping nodes, whose restarts would extend the bootstrap wait forever.
+    /// Returns when the last data node appeared, which starts the timeout for the first election. With a custom
+    /// configuration, that can be long after the first node. Crash-looping nodes are ignored, because each restart
+    /// would reset the timeout.
     private Instant lastArrival() {
         return view.wantedNodes().stream()
                 .filter(node -> node.failure().isEmpty())
@@ -428,7 +438,8 @@ final class IdleState {
 
     // ------------------------------------------------------------------ reservation
 
-    /// The parameters of an election that is about to start. `begin` adds the epoch, operator id and start time.
+    /// Describes an election that is about to start. The `begin` method completes it with the epoch (election
+    /// term), the operator's id and the start time.
     private record Draft(
             FailoverKind kind,
             FailoverStage stage,
@@ -438,8 +449,8 @@ final class IdleState {
             String reason,
             long detectMillis) {}
 
-    /// Starts an election by reserving, in the set's status, an epoch above all known ones. No other action runs
-    /// until that write succeeds.
+    /// Starts an election by writing a new epoch (election term), higher than any known one, to the replica set's
+    /// status. Nothing else happens until that write succeeds.
     private FailoverStep begin(Draft draft, List<Emit> events) {
         long highest = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -448,8 +459,9 @@ final class IdleState {
                 .orElse(0);
         long leftOut = LatestMarker.mayHaveUnknownEpochs(view) ? SKIPPED_EPOCHS : 0;
         long next = Math.max(record.epoch(), highest) + leftOut + 1;
-        // Skip an epoch that the allow-data-loss annotation already names. Such an annotation is left over from an
-        // earlier replica set, and must not approve data loss in this one.
+        // The `allow-data-loss` annotation approves data loss for one epoch (election term). If it already names the
+        // next epoch, it is left over from an earlier replica set. Skip that epoch, so that the old approval does not
+        // apply.
         boolean isAllowedTooEarly = view.intent().allowDataLoss().equals(OptionalLong.of(next));
         Attempt attempt = new Attempt(
                 isAllowedTooEarly ? next + 1 : next,

@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The newest voter list in any node's data. Each master writes that list into the replication stream as a "marker"
-/// when its epoch begins. Used if the status lacks that epoch, because the replica set was re-created on retained PVCs,
-/// or its status was lost or restored from a backup.
+/// The newest list of voting nodes found in any node's data. Each new master writes this list into the replication
+/// stream, in an entry called a "marker".
 ///
-/// @param voters the voters; those that have not answered yet have only a disk id
-/// @param rootEpoch the epoch in which this data set began from empty
+/// The operator uses it when the status is behind the nodes. That happens if the replica set was re-created on retained
+/// PVCs, or its status was lost or restored from a backup.
+///
+/// @param voters the voting nodes; one that has not answered yet is known only by its disk id
+/// @param rootEpoch the epoch (election term) in which this data set was first created
 record LatestMarker(VoterGroup voters, long rootEpoch) {
     static Optional<LatestMarker> unknownTo(ClusterView view) {
         SetRecord record = view.record();
@@ -35,20 +37,21 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
                         marker.rootEpoch()));
     }
 
-    /// Records an unfinished membership change whose previous voters are unknown. This is encoded by storing
-    /// `voters` as both the old and the new group.
+    /// Returns the failover state for a change to the voting nodes `voters`, when the previous ones are unknown. To
+    /// mark them as unknown, it stores `voters` as both the old and the new list.
     static SetRecord withoutPredecessor(SetRecord known, VoterGroup voters) {
         return known.withVoters(voters, Optional.of(voters));
     }
 
-    /// Returns the latest voter list if the set's status does not know which voters preceded it; otherwise empty.
+    /// Returns the newest list of voting nodes, but only if the list before it is unknown, as after the status was
+    /// lost. Empty in the normal case.
     static Optional<LatestMarker> ofUnknownPredecessor(ClusterView view) {
         return unknownTo(view).or(() -> withoutPredecessor(view.record()));
     }
 
-    /// Returns the recorded voters if the old and new groups are equal. That encodes unknown previous voters, which
-    /// may have committed writes that some current voters lack. Empty in a set's first epoch, which has no previous
-    /// voters.
+    /// Returns the current voting nodes if the status marks the previous ones as unknown, which it does by storing
+    /// the same list as old and new. Those unknown nodes may have committed writes that some current ones lack.
+    /// Empty for a replica set's first master, since no nodes came before.
     private static Optional<LatestMarker> withoutPredecessor(SetRecord known) {
         boolean isFirst = known.rootEpoch() == known.targetedEpoch();
         return known.unfinished()
@@ -56,7 +59,8 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
                 .map(group -> new LatestMarker(group, known.rootEpoch()));
     }
 
-    /// Whether an unreachable node may have seen elections that neither the set's status nor any reachable node knows.
+    /// Whether there may have been elections that the operator cannot find out about. True if the replica set's
+    /// status is missing or outdated, and some node is unreachable.
     static boolean mayHaveUnknownEpochs(ClusterView view) {
         Optional<LatestMarker> unrecorded = unknownTo(view);
         boolean recordKnows = unrecorded.isEmpty() && !view.record().groups().isEmpty() && !view.recordIsBehind();
@@ -68,8 +72,8 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
         return !recordKnows && !allAnswer;
     }
 
-    /// Returns why the votes are too few for an election, or empty if they suffice. Only intact voters count: those
-    /// that provably hold every write that they acknowledged.
+    /// Returns why there are too few votes to elect a master, or empty if there are enough. `promisedIntact` holds
+    /// the votes that count: those of nodes that can prove that they have lost no acknowledged write.
     Optional<String> lacking(Set<String> promisedIntact, SetIntent intent) {
         int needed = promisesNeeded(intent);
         long have = voters.nodeIds().stream().filter(promisedIntact::contains).count();
@@ -83,9 +87,9 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
                         needed + " intact of " + voters.size() + " voters are needed, " + have + " available" + fewer);
     }
 
-    /// The number of votes needed when the voter list was recovered from the nodes' data. That list may be
-    /// uncommitted, or superseded by one that no reachable node knows. Voters change one at a time, so the quorum
-    /// must overlap every write quorum of a group with one voter more or fewer.
+    /// Returns how many votes an election needs if the list of voting nodes was recovered from their data. That
+    /// list may never have taken effect, or may have been replaced since. Lists change by one node at a time. So
+    /// the votes must overlap every majority of a list with one node more or fewer.
     private int promisesNeeded(SetIntent intent) {
         int size = voters.size();
         int needed = IntStream.of(size - 1, size + 1)

@@ -7,16 +7,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tracks the voters of a cache whose disks are permanently lost, not merely unreachable. A disk is lost if:
+/// Tracks which voting nodes have lost their disks for good, in a replica set that is used as a cache. A disk is lost
+/// if:
 ///
-/// - the node of that name reports a different disk id, or
-/// - the disk is an emptyDir, and its pod was observed to be missing.
+/// - the node now reports a different disk id, or
+/// - the disk was an emptyDir, and its pod is gone.
 ///
 /// A container restart or a network partition does not lose a disk.
 final class LostDisks {
     private LostDisks() {}
 
-    /// @param before the disks already known to be lost; needed because a pending replacement pod reports nothing
+    /// Returns the ids of the disks that are permanently lost.
+    ///
+    /// @param before the previous result; needed because a replacement pod cannot report its new disk while it is
+    ///     Pending
     static Set<String> of(ClusterView view, Set<String> before) {
         return view.intent().isCache()
                 ? voters(view)

@@ -18,26 +18,30 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The failure detector for the recorded master.
+/// Decides whether the current master has failed.
 ///
-/// The master's own reply takes precedence: if it reports another role, as after a restart, no vote is needed.
-/// Otherwise there are three signals, based on the detection timeout:
+/// If the master itself reports another role, as after a restart, that settles it. Otherwise there are three signals.
+/// "The timeout" is `detectionTimeoutMillis`.
 ///
 /// | signal | reports "down" if |
 /// |---|---|
-/// | votes of the other voters | the connection to the master closed, or heartbeats or link failed for the timeout |
+/// | peers (other voting nodes) | their connection closed, or heartbeats or replication failed for the timeout |
 /// | readiness | the pod is missing, terminating, not ready, or restarted |
-/// | probe | the coordinator has received no status for the timeout |
+/// | probe | the operator has received no status for the timeout |
 ///
-/// With three or more voters, the master is dead on a majority of the other votes plus readiness or probe. The votes
-/// alone suffice after twice the timeout, since no replica can replicate from such a master. Two voters need all three
-/// signals; one voter needs readiness and probe. Readiness never deposes a master that its replicas still reach.
+/// Which signals must agree depends on the number of voting nodes:
 ///
-/// Silence before the current epoch does not count: a re-elected but unreachable master gets twice the timeout again,
-/// which prevents back-to-back elections.
+/// - Three or more: a majority of the peers, plus readiness or probe. After twice the timeout the peers alone suffice,
+///   since no replica can replicate from such a master.
+/// - Two: all three signals.
+/// - One: readiness and probe.
 ///
-/// A long command can fail the readiness probe, block a new replication link, or stop a voter from reading heartbeats,
-/// so these are ignored during and just after one. A master that stays in one command past the busy timeout is dead.
+/// So readiness never removes a master that its replicas still reach. The doubled timeout restarts when a master is
+/// re-elected, which prevents back-to-back elections.
+///
+/// A long command can fail the readiness probe, block a new replication link, or stop a node from reading heartbeats.
+/// These symptoms are ignored during and just after one. A master that stays in one command beyond `busyTimeoutMillis`
+/// counts as dead.
 final class MasterHealth {
     /// The failure detector's result.
     sealed interface Verdict {
@@ -45,13 +49,14 @@ final class MasterHealth {
 
         record Suspected(String why) implements Verdict {}
 
-        /// Enough signals agree that the master is down.
+        /// The master is confirmed to be down.
         ///
-        /// @param silentMillis the time since the voters that report it down last reached it;
-        ///     [LastFailover#UNKNOWN] if none ever did
+        /// @param silentMillis the time since the nodes that report it down last heard from it;
+        ///     [LastFailover#UNKNOWN] if they never did
         record Dead(String why, long silentMillis) implements Verdict {}
 
-        /// The recorded master reports that it is no longer master, or no master was ever elected.
+        /// There is no master. Either none was ever elected, or the node named in the status reports that it no
+        /// longer has that role.
         record Vacant(String why) implements Verdict {}
     }
 
@@ -75,8 +80,10 @@ final class MasterHealth {
         return judge(view, memory.mastershipAge(view.now()), memory.recentlyBusy());
     }
 
-    /// @param age the time since the coordinator first observed this master's epoch
-    /// @param recentlyBusy see [CoordinatorState#recentlyBusy]
+    /// Decides whether the master is healthy, suspected to be down, or gone.
+    ///
+    /// @param age how long ago the operator learned of this master's election
+    /// @param recentlyBusy the nodes that recently ran a long command; see [CoordinatorState#recentlyBusy]
     static Verdict judge(ClusterView view, Duration age, Set<String> recentlyBusy) {
         return view.record()
                 .master()
@@ -111,8 +118,8 @@ final class MasterHealth {
                     .orElse(OptionalLong.empty());
             if (down.isPresent()) {
                 downMillis.add(down.getAsLong());
-                // Use the longer of heartbeat silence and link downtime: a voter may still get heartbeats from a master
-                // that it cannot replicate from.
+                // Measure this node's outage from its last heartbeat or from when its replication link broke, whichever
+                // is earlier. Heartbeats from the master can still arrive while replication is broken.
                 MasterSilence.seenBy(view, view.observed().disk(voter).orElseThrow())
                         .ifPresent(millis -> silences.add(Math.max(millis, down.getAsLong())));
             }
@@ -178,9 +185,10 @@ final class MasterHealth {
         return seen.isReady() || (masterWasBusy() && !probeFails) ? Optional.empty() : Optional.of("it is not ready");
     }
 
-    /// Returns how long this voter has been unable to reach the master; empty if it can, or does not know.
+    /// Returns how long the node `voter` has been unable to reach the master. Empty if it reaches the master, or
+    /// cannot tell.
     ///
-    /// @param probeFails whether the coordinator cannot reach the master either
+    /// @param probeFails whether the operator's own status requests to the master fail
     private OptionalLong downMillis(NodeStatus voter, boolean probeFails, boolean voterWasBusy) {
         if (voterWasBusy && !probeFails) {
             return OptionalLong.empty();
@@ -199,9 +207,9 @@ final class MasterHealth {
                 return OptionalLong.of(silent);
             }
         } else if (probeFails && !isConnected && !(followsIt && hasLink(voter))) {
-            // The voter has never reached the master: it just started, started after the master died, or had the
-            // deleted master removed from its peers. This vote counts only if the probe fails too, because a brand-new
-            // master is also unready and unknown to its peers. A link to another replica is no evidence about the
+            // This node has no record of any contact with the master. It may have just started, or the master was
+            // already dead or deleted. A healthy new master looks the same, so this counts as "down" only if the
+            // operator cannot reach the master either. Replicating from another replica proves nothing about the
             // master.
             return OptionalLong.of(Math.max(0, voter.link().downMillis()));
         }

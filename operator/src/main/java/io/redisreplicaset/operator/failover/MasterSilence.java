@@ -10,14 +10,16 @@ import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/// Measures the time since the recorded master was last seen alive.
+/// Measures the time since the master was last seen alive.
 ///
-/// A data node reports an age on its own clock, and the coordinator adds the age of that report, so clocks are never
-/// compared. A process that never reached this master is ignored, because its uptime would understate the outage.
+/// Each node reports how long ago it heard from the master, and the operator adds the time since that report. Clocks of
+/// different machines are therefore never compared. A node that has not reached the master since starting is ignored,
+/// because the outage may be older than its process.
 final class MasterSilence {
     private MasterSilence() {}
 
-    /// Returns the time since any data node or this coordinator last reached the master, or [LastFailover#UNKNOWN].
+    /// Returns the milliseconds since any data node or the operator last heard from the master, or
+    /// [LastFailover#UNKNOWN].
     static long millis(ClusterView view, CoordinatorState memory) {
         LongStream ofNodes = view.observed().nodes().stream().flatMapToLong(node -> seenBy(view, node).stream());
         LongStream ofCoordinator = memory.outage().masterSign().stream()
@@ -26,8 +28,8 @@ final class MasterSilence {
         return LongStream.concat(ofNodes, ofCoordinator).min().orElse(LastFailover.UNKNOWN);
     }
 
-    /// Returns the milliseconds since this node last reached the recorded master. Empty if the node is unresponsive or
-    /// last saw a different master.
+    /// Returns the milliseconds since this node last heard from the current master. Empty if the node does not
+    /// respond, or if its last contact was with a different master.
     static OptionalLong seenBy(ClusterView view, ObservedNode node) {
         return view.fresh(node).stream()
                 .map(NodeStatus::timing)

@@ -12,17 +12,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tracks the switchover targets that failed to catch up since the last epoch change, to choose the next target and its
-/// backoff.
+/// Remembers which replicas failed to catch up in a switchover since the last successful election.
 ///
-/// Each failure may pause client writes for seconds, and a cordon keeps requesting switchovers. Targets therefore
-/// rotate, each with exponential backoff. Failovers ignore this backoff.
+/// Each failed switchover can pause writes for seconds, and a master on a cordoned Kubernetes node triggers one after
+/// another. So the operator tries the replicas in turn, each with exponential backoff. Failovers ignore this backoff.
 ///
-/// @param byTarget the failures by node name
+/// @param byTarget the failed switchovers, by replica name
 public record MissedSwitchovers(Map<String, Miss> byTarget) {
     static final MissedSwitchovers NONE = new MissedSwitchovers(Map.of());
 
-    /// @param at when the last switchover to this target was aborted
+    /// Counts the failed switchovers to one replica.
+    ///
+    /// @param at when the last one was aborted
     public record Miss(int count, Instant at) {}
 
     public MissedSwitchovers {
@@ -44,7 +45,8 @@ public record MissedSwitchovers(Map<String, Miss> byTarget) {
                 .orElseThrow();
     }
 
-    /// Returns when the requested switchover's backoff ends; empty if it may start now.
+    /// Returns the earliest time at which a switchover may be tried again after earlier ones failed; empty if it
+    /// may start now.
     Optional<Instant> backoffEnd(EpochChangeRequest request, ClusterView view) {
         if (byTarget.isEmpty() || !(request instanceof EpochChangeRequest.Switchover switchover)) {
             return Optional.empty();

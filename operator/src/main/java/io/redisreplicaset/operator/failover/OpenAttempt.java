@@ -48,8 +48,8 @@ final class OpenAttempt {
 
     // ------------------------------------------------------------------ fencing
 
-    /// Whether a switchover has reached the voting stage: a node has voted in this epoch, or the master has stopped
-    /// writes and is still persisting its vote. From then on it never returns to the pausing stage.
+    /// Whether voting has begun in this switchover. True once any node has voted, or the master has stopped writes
+    /// in order to vote. After that, the switchover never goes back to waiting for the replica to catch up.
     private boolean isFencing() {
         boolean isMasterFenced = view.observed()
                 .statusOf(attempt.from().orElseThrow())
@@ -66,7 +66,8 @@ final class OpenAttempt {
     }
 
     private Election election() {
-        // Skip the bootstrap wait: enough nodes had already answered when the epoch was reserved.
+        // Pass `true` so that a new replica set does not wait for more nodes to start. Enough of them had answered when
+        // this election began.
         return new Election(view, attempt.kind(), attempt.target(), attempt.votersToBe(), true);
     }
 
@@ -83,7 +84,8 @@ final class OpenAttempt {
         if (result instanceof ElectionResult.Won won && (isComplete || isOver())) {
             return writeTarget(won);
         }
-        // Abort a voter change at once if the master's vote was not enough, because no other node is asked.
+        // An election that only changes the voting nodes asks just the master. If its vote was not enough, no more will
+        // come, so abort at once.
         boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
         if (isOver() || isHopeless) {
             String why = result instanceof ElectionResult.Lacking(String lacking, boolean _) ? lacking : "no answer";
@@ -101,7 +103,8 @@ final class OpenAttempt {
                 .filter(this::mayBeAsked)
                 .forEach(node -> actions.add(new Action.Fence(node.name(), attempt.epoch())));
         if (missing.isEmpty() && election.isRecoveryGroup()) {
-            // All votes are in. Poll the new voters until they reach the offset at which the master stopped writes.
+            // Voting is complete, and the master has stopped writes. Poll the future voting nodes until they have
+            // caught up with it.
             votersToBe().forEach(voter -> actions.add(new Action.PollStatus(voter.name())));
             return waitingShortly(actions, "waiting for the new voters to catch up");
         }
@@ -111,8 +114,8 @@ final class OpenAttempt {
         return waiting(actions, doing);
     }
 
-    /// Returns the master if the quorum may depend on its vote, so that it is asked before the others. If it then
-    /// fails to persist its vote, it can resume serving, because no other node has voted yet.
+    /// Returns the master if it must vote before the other nodes, because the election might fail without its vote.
+    /// If it cannot save that vote to disk, no node has voted yet, so it can safely resume serving.
     private Optional<ObservedNode> nodeToFenceFirst(Election election, List<ObservedNode> missing) {
         return attempt.from()
                 .flatMap(master -> missing.stream()
@@ -125,8 +128,8 @@ final class OpenAttempt {
                         .isPresent());
     }
 
-    /// Whether this node can be expected to vote. A switchover or voter change requires a reply since the election
-    /// began; a failover cannot wait, and trusts the last status.
+    /// Whether this node can be relied on to vote. In a planned election, such as a switchover, it must have
+    /// replied since the election began. A failover has no time for that check, and trusts the node's last status.
     private boolean isSurelyThere(ObservedNode node) {
         boolean hasAnsweredSince = node.status() instanceof Observation.Known<NodeStatus>(NodeStatus _, Instant at)
                 && !at.isBefore(attempt.startedAt());
@@ -162,8 +165,9 @@ final class OpenAttempt {
         return attempt.votersToBe().map(VoterGroup::voters).orElse(List.of());
     }
 
-    /// If clients are routed by label, removes the old master's label in parallel with fencing, so that no client is
-    /// sent to a node that rejects writes. A voter change keeps its master and the label.
+    /// Removes the old master's role label during the vote, so that no client is sent to a node that now rejects
+    /// writes. Applies only if clients are routed by label. An election that only changes the voting nodes keeps
+    /// the master and its label.
     private List<Action> unlabelledMaster() {
         return record.master().stream()
                 .filter(_ -> attempt.kind() != FailoverKind.VOTERS)
@@ -174,8 +178,8 @@ final class OpenAttempt {
                 .toList();
     }
 
-    /// Whether to wait for this node's vote: it replied recently, is not stuck in a command, and has not rejected
-    /// the vote request (FENCE).
+    /// Whether this node's vote is worth waiting for. The node must have replied recently, must not be stuck in a
+    /// long command, and must not have refused to vote.
     private boolean willAnswer(ObservedNode node) {
         return view.fresh(node)
                         .filter(status -> !view.busyNodes().cannotPromise(status))
@@ -183,8 +187,8 @@ final class OpenAttempt {
                 && !node.hasRefused("FENCE", attempt.epoch());
     }
 
-    /// Whether a command may be sent to the node now: immediately at first, then with a delay after a timeout or
-    /// rejection.
+    /// Whether an election command may be sent to the node now. False for a short time after a request to it timed
+    /// out or was rejected.
     private boolean mayBeAsked(ObservedNode node) {
         boolean triedLately = node.status() instanceof Observation.Unknown<NodeStatus>(String _, Instant at)
                 && !at.isBefore(attempt.startedAt())
@@ -214,12 +218,12 @@ final class OpenAttempt {
         return save(next, events, memory, "promoting " + won.target().name());
     }
 
-    /// Returns the failover state to persist before promotion: the winner, and the voter groups that later
-    /// elections must ask.
+    /// Returns the state to write to the status before the winner is promoted. It names the winner, and the nodes
+    /// whose votes later elections will need.
     private SetRecord targeted(ElectionResult.Won won) {
         VoterGroup votersToBe = won.votersToBe();
-        // Persist the winner's quorum durability mode now, so that later elections honor it: the winner may acknowledge
-        // writes even if it is never recorded as master.
+        // If the winner uses quorum durability, save that mode before promoting it. It may acknowledge writes before
+        // the status names it as master, and later elections must protect those writes.
         Optional<Durability> quorumMode = view.observed()
                 .statusOf(won.target())
                 .flatMap(NodeStatus::durability)
@@ -234,8 +238,8 @@ final class OpenAttempt {
         };
     }
 
-    /// Whether the failover relies on data reloaded from disk, because no node that voted can prove that it holds
-    /// all acknowledged writes. Only Async mode proceeds automatically in this case.
+    /// Whether this failover may lose writes because all nodes that voted were killed, and have only the data that
+    /// they reloaded from disk. Only Async durability continues without the user's approval in this case.
     private boolean reliesOnDiskData() {
         List<NodeStatus> promisers = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -261,7 +265,8 @@ final class OpenAttempt {
         if (obstacle.isPresent()) {
             return abort(obstacle.get(), memory.afterFailure(view.now()));
         }
-        // Route the Service to the winner before promoting it: kube-proxy needs time, and early clients wait there.
+        // Point the Service to the winner before promoting it, because kube-proxy takes time to apply the change. The
+        // winner holds any early clients until it is master.
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
         if (node.filter(seen -> mayBeAsked(seen) && !view.wasRefusedLately(seen, "PROMOTE"))
                 .isPresent()) {
@@ -281,7 +286,8 @@ final class OpenAttempt {
         if (status.filter(view.busyNodes()::isBusy).isPresent()) {
             return status.flatMap(view.busyNodes()::describe).map(what -> target.name() + " " + what);
         }
-        // Do not abort if PROMOTE got a BUSY reply: a short script will finish, and the node's vote stays valid.
+        // Keep trying if the winner answered the PROMOTE command with -BUSY. Its script may finish soon, and its vote
+        // stays valid meanwhile.
         boolean isBriefly = node.flatMap(ObservedNode::refusal)
                 .filter(RejectedCommand::isBusy)
                 .isPresent();
@@ -303,7 +309,8 @@ final class OpenAttempt {
         return !attempt.startedAt().plus(Deadlines.ATTEMPT).isAfter(view.now());
     }
 
-    /// Aborts the election. Votes cannot be revoked, so the next election uses a later epoch.
+    /// Aborts the election. Nodes cannot take back their votes, so the next election must use a higher epoch
+    /// (election term).
     FailoverStep abort(String why, CoordinatorState next) {
         return save(
                 record.withAttempt(Optional.empty()),

@@ -7,11 +7,12 @@ import io.redisreplicaset.operator.topology.model.MasterSign;
 import io.redisreplicaset.operator.topology.model.SetRecord;
 import java.util.Optional;
 
-/// In-memory state for reporting a failover and following it up. No election depends on it.
+/// What the operator remembers in order to report a failover and act after it. No election depends on this state.
 ///
-/// @param masterSign when a master last answered this coordinator
-/// @param hibernatedEpoch the master's epoch when the replica set was last seen hibernated; 0 for never
-/// @param promoting the last attempt seen with a target, which may still be promoted after the attempt is closed
+/// @param masterSign when a master last replied to this operator
+/// @param hibernatedEpoch the master's epoch (election term) when the replica set was last seen hibernated; 0 for never
+/// @param promoting the last election that chose a winner; that node may become master even after the election is
+///     aborted
 public record OutageMemory(Optional<MasterSign> masterSign, long hibernatedEpoch, Optional<Attempt> promoting) {
     static final OutageMemory NONE = new OutageMemory(Optional.empty(), 0, Optional.empty());
 

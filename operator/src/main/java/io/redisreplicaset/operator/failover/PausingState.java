@@ -15,11 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The three steps of a switchover before fencing: route new connections to the target, pause writes on the master, and
-/// wait for the target to reach its offset. On timeout the old master resumes, with no write lost or rejected. The
-/// steps and their timeout start only once the target's replication lag is small.
+/// Prepares a switchover, before the nodes vote. Once the chosen replica's lag is small, it takes three steps:
+///
+/// 1. Route new connections to that replica.
+/// 2. Pause writes on the master.
+/// 3. Wait until the replica has fully caught up.
+///
+/// If these steps time out, the old master resumes, and no write is lost or rejected.
 final class PausingState {
-    /// The maximum replication lag at which writes are paused. A replica applies this much within milliseconds.
+    /// A switchover pauses writes only once the future master lags by at most this many bytes. It can catch up on
+    /// that within milliseconds.
     private static final long CLOSE_BYTES = 1 << 20;
 
     private final ClusterView view;
@@ -55,7 +60,8 @@ final class PausingState {
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
         }
         if (master.isEmpty()) {
-            // Do not abort for one late reply: the master may already have paused writes.
+            // The master's status is overdue. Poll again instead of aborting the switchover, because the master may
+            // already have paused writes.
             return open.waitingShortly(List.of(new Action.PollStatus(name)), "waiting for " + name + " to answer");
         }
         if (isOccupied) {
@@ -74,7 +80,8 @@ final class PausingState {
             return route(open, target, routedAt.get());
         }
         if (!master.get().writes().paused()) {
-            // Round up to whole seconds, so that a repeated PAUSE equals the one in flight and is deduplicated.
+            // Round the pause up to whole seconds. If this step runs again, it then produces an identical PAUSE
+            // command, which is not sent twice.
             long seconds = Math.ceilDiv(Duration.between(view.now(), deadline).toMillis(), 1000);
             return open.waitingShortly(List.of(new Action.Pause(name, seconds * 1000)), "pausing writes on " + name);
         }
@@ -91,8 +98,8 @@ final class PausingState {
         return end.isBefore(latest) ? end : latest;
     }
 
-    /// Whether the master's Service already routes to the switchover target. If so, the target had nearly caught up
-    /// once, and the timeout counts from then even if it lags again.
+    /// Whether the master's Service already points to the future master. That happens only once this replica has
+    /// nearly caught up. The switchover's timeout counts from that moment, even if the replica falls behind again.
     private boolean endpointRoutesTo(Voter target) {
         return view.observed()
                 .endpoint()
@@ -101,8 +108,8 @@ final class PausingState {
     }
 
     private boolean hasCaughtUp(Voter target, NodeStatus master) {
-        // Wait for the master's pending fsync, so that its clients get their replies before it steps down. Do not wait
-        // if its disk is failing.
+        // Let the master finish its pending fsync before it steps down, because clients get their replies only after
+        // that. Skip this wait if its disk is failing.
         boolean awaitsOwnDisk = master.disk().isAwaited() && master.hasHealthyDisk();
         return !awaitsOwnDisk
                 && view.fresh(target)
@@ -116,17 +123,19 @@ final class PausingState {
         return !master.writes().paused() && !SwitchoverTargets.isUrgent(view) && !isClose(target, master);
     }
 
-    /// Whether the target's lag is small enough for a short write pause. Only the target is polled rapidly; the master
-    /// is polled a few times per detection timeout. A target that reaches the master's last reported offset lags by
-    /// at most the age of that report, at any write rate.
+    /// Whether the future master has caught up enough that pausing writes will be brief.
+    ///
+    /// The master is polled less often than this replica, so its offset may be old by a fraction of the failure
+    /// detection timeout. A replica that has reached that offset lags by at most that time, at any write rate.
     private boolean isClose(Voter target, NodeStatus master) {
         return view.fresh(target)
                 .filter(status -> master.history().offset() - status.history().offset() <= CLOSE_BYTES)
                 .isPresent();
     }
 
-    /// Returns when kube-proxy should be routing to the target, or when the wait for it times out. Empty if clients are
-    /// routed by label.
+    /// Returns the time until which a switchover waits for kube-proxy to route new connections to the future
+    /// master. This is an estimate, capped by a timeout. Empty if clients are routed by role label, without an
+    /// EndpointSlice.
     private Optional<Instant> clientsRoutedAt(Voter target, Instant closeSince) {
         Instant latest = closeSince.plus(Deadlines.ENDPOINT_PROPAGATION.multipliedBy(2));
         return view.observed().endpoint().map(endpoint -> {
@@ -135,8 +144,9 @@ final class PausingState {
         });
     }
 
-    /// Routes new connections to the target, which proxies them to the master until it is promoted. Clients that the
-    /// switchover disconnects thus find the new master immediately, however slow kube-proxy is.
+    /// Points the master's Service to the future master ahead of the switchover. Until it is promoted, that node
+    /// forwards clients to the old master. Clients that reconnect then find the new master at once, however slow
+    /// kube-proxy is.
     private FailoverStep route(OpenAttempt open, Voter target, Instant until) {
         String doing = "routing new connections to " + target.name();
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
@@ -147,7 +157,8 @@ final class PausingState {
         return new FailoverStep(actions, open.memory(), OpenAttempt.phase(attempt), doing);
     }
 
-    /// Asks the other nodes to connect to the future master in advance, while kube-proxy applies the new endpoint.
+    /// Tells the other nodes to open a connection to the future master ahead of the switchover. This uses the time
+    /// spent waiting for kube-proxy.
     private List<Action> expecting(Voter target) {
         return view.observed().node(target.name()).flatMap(ObservedNode::address).stream()
                 .flatMap(address -> view.observed().nodes().stream()
@@ -157,7 +168,8 @@ final class PausingState {
                 .toList();
     }
 
-    /// Whether the failure detector considers the master dead or demoted. A normal failover must then take over.
+    /// Whether the master has died or lost its role during the switchover. The switchover must then give way to a
+    /// normal failover.
     private boolean isLost(OpenAttempt open) {
         return switch (MasterHealth.judge(view, open.memory())) {
             case MasterHealth.Verdict.Dead _, MasterHealth.Verdict.Vacant _ -> true;

@@ -34,8 +34,8 @@ final class SetPhase {
         return new FailoverStep(actions, memory, serving < wanted ? Phase.DEGRADED : Phase.RUNNING, count);
     }
 
-    /// Whether a node counts as serving. Its role is not enough: a just-replaced master's last status still says
-    /// master.
+    /// Whether the node is a working master or a synced replica. Its reported role alone is not trusted, because
+    /// the cached status of a just-replaced master still says "master".
     private static boolean serves(ClusterView view, NodeStatus status) {
         boolean isMaster = view.servingMaster().filter(status::equals).isPresent();
         return isMaster ? !view.busyNodes().isBusy(status) : view.isSynced(status);

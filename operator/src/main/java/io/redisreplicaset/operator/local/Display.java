@@ -17,7 +17,8 @@ interface Display {
     /// Prints a one-line message from `rrs local` itself.
     void printLine(String line);
 
-    /// Called at shutdown. Stops the live table, so that only plain lines follow.
+    /// Stops redrawing the status table in the terminal, so that later output appears as plain lines. Called at
+    /// shutdown.
     void end();
 
     /// Whether the output is a broken pipe, for example after `| head` exits.

@@ -29,8 +29,8 @@ public record LocalOptions(
     /// The offset of a node's Sentinel port from its Redis port.
     static final int SENTINEL_OFFSET = 50;
 
-    /// The offset from a node's Redis port to its port that proxies to the master. [#masterPort] routes there while
-    /// the node is master.
+    /// The offset from a node's Redis port to a second port, on which the node forwards clients to the current
+    /// master. Connections to [#masterPort] go to this second port of the master.
     static final int MASTER_PORT_OFFSET = 25;
 
     int nodePort(int ordinal) {

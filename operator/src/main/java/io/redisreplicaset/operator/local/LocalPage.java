@@ -28,8 +28,8 @@ final class LocalPage {
     /// Prefers `--port` + 2, so that an open browser tab still works after a restart. Falls back to any free port.
     private static PageServer nearby(LocalOptions options, InstantSource clock) throws IOException {
         int usual = options.masterPort() + 2;
-        // Use --port + 2 only if it lies between this set's proxy ports and node ports. Elsewhere a future node or
-        // another local replica set may need it.
+        // Use --port + 2 only if it lies in the unused gap just below this replica set's node ports. Any other port
+        // might be needed later by a new node or by another local replica set.
         boolean isInOwnRange = options.replicaPort() == usual - 1
                 && usual < options.firstNodePort()
                 && options.firstNodePort() <= options.masterPort() + LocalOptions.NODE_OFFSET;

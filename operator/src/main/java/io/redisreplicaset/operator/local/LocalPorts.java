@@ -148,7 +148,8 @@ final class LocalPorts {
         }
     }
 
-    /// Identifies the owner of the busy ports. They are adjacent, so the first one that answers decides for all.
+    /// Finds out whether the ports in use belong to an earlier run or to another program. The ports are adjacent,
+    /// so the first answer is assumed to apply to all of them.
     private Holder holder(List<Integer> taken, Owner owner) {
         return taken.stream()
                 .filter(port -> port < options.nodeMasterPort(0))

@@ -25,7 +25,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// master without an error. Connections to a former target are closed, unless that node proxies them to the next
 /// master. The traffic is not parsed.
 final class LocalServiceProxy implements AutoCloseable {
-    /// The retry delay after a refused connection. The node is dead but still labelled, and may soon be replaced.
+    /// The retry delay after a node refuses a connection. This happens when the node has died and the routing has
+    /// not been updated yet.
     private static final Duration RETRY = Duration.ofMillis(20);
 
     /// The backoff after `accept` fails, for example when file descriptors run out.
@@ -201,7 +202,7 @@ final class LocalServiceProxy implements AutoCloseable {
         }
     }
 
-    /// Waits until `port` is no longer a target, for at most `nanos`.
+    /// Waits at most `nanos` for the proxy to stop routing new connections to `port`.
     private void awaitLossOf(int port, long nanos) throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -73,21 +73,22 @@ final class LocalSet implements SetRuntime {
     private volatile RedisReplicaSet set;
     private boolean mayCreate = true;
 
-    /// The last value of the [RestartRequest] annotation. It is hashed into the nodes' revision, so it is kept when
-    /// the annotation is removed, which must not restart them.
+    /// The last value of the [RestartRequest] annotation. Any change to this field restarts the nodes, so it keeps
+    /// its value when the user removes the annotation.
     private volatile String restart;
 
-    /// A role label, valid for one process only. A restarted node is not master and has stale data, so it gets no
-    /// clients until it is assigned a role again.
+    /// The role by which clients are routed to one node process, like a pod label. It does not survive a restart:
+    /// the new process is not master and has stale data, so it gets no clients until it is given a role again.
     ///
-    /// @param proxiesClients the process was master until a switchover, and proxies its clients to the next master.
-    ///     After a failover the old master may be frozen, so its connections are closed instead
+    /// @param proxiesClients whether this is a former master that forwards its clients to the new one after a
+    ///     switchover. After a failover the old master may be frozen, so its connections are closed instead
     private record Label(NodeRole role, String incarnation, boolean proxiesClients) {}
 
     /// The proxies for the master port and the replica port, which route by role label.
     record Proxies(LocalServiceProxy master, LocalServiceProxy replicas) {}
 
-    /// The status update computed by [#advanceChanges] and applied by `report`.
+    /// Adds the progress of configuration changes and of `spec.source` to a status. [#advanceChanges] sets this
+    /// function, and `report` applies it.
     private UnaryOperator<RedisReplicaSetStatus> describeChanges = UnaryOperator.identity();
 
     LocalSet(
@@ -357,8 +358,8 @@ final class LocalSet implements SetRuntime {
                                     labelled,
                                     (node, label) -> label.role() == NodeRole.REPLICA && node.isReady(),
                                     options::nodePort),
-                            // Keep connections to nodes that were taken out of the rotation: a busy replica still has
-                            // to reply to the client whose command it is running.
+                            // These nodes get no new connections but keep their open ones, because a busy replica still
+                            // has to reply to the client whose command it is running.
                             ports(labelled, (_, label) -> label.role() == NodeRole.JOINING, options::nodePort));
         } finally {
             routingLock.unlock();

@@ -8,11 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Shuts a local replica set down gracefully, so that no write is lost and all nodes restart intact with the same data.
+/// Shuts a local replica set down gracefully, so that no write is lost and all nodes restart with the same data.
 ///
 /// The master stops first: it pauses writes, waits for its replicas to catch up, and saves. Then the replicas save.
-/// Peer lists are cleared beforehand, so that the master does not wait for a successor. They are cleared on every node,
-/// because a newly promoted master may have no label yet.
+///
+/// A stopping master normally waits for a peer to take over. To prevent that, every node's peer list is cleared first.
+/// This covers a newly promoted master that is not labelled as one yet.
 final class LocalStop {
     private static final Duration GRACE = Duration.ofSeconds(12);
     private static final Duration COMMAND = Duration.ofMillis(500);

@@ -48,8 +48,8 @@ final class NodePartition {
         }
         closeConnectionsOfTheSet();
         try (NodeConnection node = open()) {
-            // Clear and restore the peer list, so that the node drops its heartbeat connections and fails to reopen
-            // them.
+            // Clear the node's peer list to make it close its heartbeat connections, then restore the list. The node
+            // cannot reconnect, because it now has the wrong password.
             List<String> peers = peers(StatusMap.of(call(node, List.of("REPLICASET", "STATUS"))));
             call(node, List.of("REPLICASET", "PEERS", setId));
             call(node, peers);
@@ -79,7 +79,8 @@ final class NodePartition {
         }
     }
 
-    /// Describes the partitioned node's own view of its role, which its peers and the coordinator cannot see.
+    /// Asks the partitioned node whether it still acts as master, and returns a sentence for the dashboard. Its
+    /// peers and the failover logic cannot see this state.
     String describeOwnView() {
         try (NodeConnection node = open()) {
             StatusMap status = StatusMap.of(call(node, List.of("REPLICASET", "STATUS")));

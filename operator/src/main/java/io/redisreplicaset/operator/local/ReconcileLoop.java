@@ -42,7 +42,7 @@ final class ReconcileLoop {
         thread.start();
     }
 
-    /// Returns the coordinator's latest view of the replica set.
+    /// Returns the state of the replica set as the failover logic last observed it.
     Optional<ClusterView> latestView() {
         return coordinator.latestView();
     }

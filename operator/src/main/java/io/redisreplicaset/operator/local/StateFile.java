@@ -16,11 +16,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.UUID;
 
-/// Persists a local replica set's id and status, in place of the API server. Each update is an atomic compare-and-swap
-/// on the version, and is fsynced before it takes effect.
+/// Stores a local replica set's id and status in a file, in place of the API server. Each update is an atomic
+/// compare-and-swap on the version, and is fsynced before it takes effect.
 ///
-/// A reserve file holds spare disk space. On a full disk it is deleted for the write and then re-created; otherwise no
-/// epoch could be persisted and no failover could run.
+/// A failover must be able to write this file even on a full disk. A placeholder file therefore reserves space: it is
+/// deleted to make room for the write, and then re-created.
 ///
 /// Thread-safe.
 final class StateFile {

@@ -69,7 +69,9 @@ record NodeLogin(SetUser user, String password, String address, String nonce) {
         return text.length() == 2 * NONCE_BYTES && text.chars().allMatch(HexFormat::isHexDigit);
     }
 
-    /// @param side whose proof it is: `node` or `caller`
+    /// Computes the HMAC with which one side of the login proves that it knows the password.
+    ///
+    /// @param side `node` or `caller`
     String sign(String side, String nodeNonce) {
         String signed = String.join(" ", "replicaset-login-1", side, address, nonce, nodeNonce);
         return HexFormat.of().formatHex(mac(password, signed));

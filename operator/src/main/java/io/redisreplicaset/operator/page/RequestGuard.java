@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// Rejects cross-site requests (CSRF) and DNS rebinding. Listening on loopback does not stop these, because the user's
 /// own browser sends them. Pure.
 ///
-/// - A site whose name was rebound to 127.0.0.1 still sends that name as `KubernetesNode`.
+/// - A site whose name was rebound to 127.0.0.1 still sends that name in the `Host` header.
 /// - Browsers identify the requesting site in `Origin` (on every POST) and `Sec-Fetch-Site`. Scripts cannot forge them.
 final class RequestGuard {
     /// Matches any port, because the user chooses the local port of a port-forward.
@@ -28,7 +28,7 @@ final class RequestGuard {
             return Optional.of("Origin: wanted http://" + host + ", got '" + origin + "'");
         }
         String site = header(headers, "Sec-Fetch-Site");
-        // Other sites may link to the start page.
+        // Allow a cross-site `GET /`, so that other sites can link to the dashboard.
         boolean isEntrance = onlyReads && path.equals("/");
         if (site.endsWith("-site") && !isEntrance) {
             return Optional.of("Sec-Fetch-Site: wanted same-origin, got '" + site + "'");

@@ -30,6 +30,8 @@ record SetDto(
         List<NodeDto> nodes,
         List<Failover> failovers,
         List<Event> events) {
+    /// One event shown on the dashboard.
+    ///
     /// @param at Unix time in milliseconds, like all timestamps in this file
     record Event(long at, String reason, boolean warning, String message) {}
 

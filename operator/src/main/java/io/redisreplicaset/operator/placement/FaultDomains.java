@@ -26,12 +26,14 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
         return concentration().isPresent();
     }
 
-    /// The voters on a Kubernetes node whose loss would block the set; empty if there is no such node.
+    /// Finds a Kubernetes node that runs so many voting data nodes that losing it would lose the quorum. Returns
+    /// those data nodes, or an empty list.
     List<Member> crowdedKubernetesNode() {
         return crowded(Member::kubernetesNode);
     }
 
-    /// The voters in a zone whose loss would block the set; empty if there is no such zone.
+    /// Finds a zone that holds so many voting data nodes that losing it would lose the quorum. Returns those data
+    /// nodes, or an empty list.
     List<Member> crowdedZone() {
         return isMultiZone ? crowded(Member::zone) : List.of();
     }
@@ -51,7 +53,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                 .orElse(List.of());
     }
 
-    /// Returns how many voters must survive. A set of two needs no majority: either member can continue alone.
+    /// Returns how many voting data nodes must survive for writes and elections to work. With only two data nodes,
+    /// either can continue alone.
     private static int needed(VoterGroup voters) {
         return voters.size() < Bounds.MIN_REPLICAS_FOR_QUORUM
                 ? 1

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Decides when to replace a member on a lost Kubernetes node. Not thread-safe.
+/// Decides when to replace a data node whose Kubernetes node has failed. Not thread-safe.
 ///
-/// A replacement discards the member's copy of the data, so it requires all of these:
+/// A replacement discards that data node's copy of the data, so it requires all of these:
 ///
-/// - Kubernetes reports the node as not ready, and neither the operator nor another data node can reach the member;
-/// - the member has been unreachable for the time in `spec.nodeFailure`;
-/// - another member is the master of the latest epoch that had one, and so holds every committed write;
+/// - the Kubernetes node is not ready, and neither the operator nor any peer can reach the data node;
+/// - the data node has been unreachable for the time in `spec.nodeFailure`;
+/// - another data node is the most recently elected master, and so holds every committed write;
 /// - the new pod has not failed its dry run.
 ///
-/// The old process may still be running. That is harmless because the new one has a different disk and therefore a
-/// different voter identity. For the same reason a pod is never restarted on its existing volume until Kubernetes has
+/// The old process may still be running. That is harmless, because elections identify a voter by its disk, and the new
+/// pod gets a new disk. For the same reason a pod is never restarted on its existing volume until Kubernetes has
 /// confirmed that the old pod terminated.
 public final class LostMembers {
     /// Whether to replace a data node on a lost Kubernetes node now, or to wait. The message goes into the status
@@ -39,13 +39,13 @@ public final class LostMembers {
         record Replace(Member member, String message) implements Decision {}
     }
 
-    /// Since when a pod has been unreachable. Includes the pod UID, so that a new pod of the same name, after
-    /// hibernation or replacement, gets the full timeout before it is replaced.
+    /// Records when a pod became unreachable. The UID makes the timeout start again for a new pod with the same name.
     private record Outage(String podUid, Instant since) {}
 
     private final Map<String, Outage> outages = new HashMap<>();
 
-    /// One decision for each member that is tied to a lost Kubernetes node.
+    /// Decides, for each data node whose pod or volume is on a failed Kubernetes node, whether to replace it now or
+    /// wait.
     public List<Decision> decide(ClusterView view, List<Member> members, NodeFailureSpec spec) {
         Reachability reachability = new Reachability(view);
         List<Decision> decisions = new ArrayList<>();
@@ -117,8 +117,8 @@ public final class LostMembers {
         return new Decision.Replace(member, where + ", and has been silent for " + seconds + " s");
     }
 
-    /// Whether this data node's data may be discarded, because another node is a serving master with all committed
-    /// writes. Also true for the only pod of a set without volumes, which restarts empty after any deletion.
+    /// Whether this data node's data may be discarded. That is safe if another node is a working master with all
+    /// committed writes. It is also allowed for a single pod without a volume, which restarts empty in any case.
     private static boolean isDispensable(ClusterView view, Member member) {
         SetRecord record = view.record();
         if (view.intent().replicas() == 1 && view.observed().nodes().size() == 1) {

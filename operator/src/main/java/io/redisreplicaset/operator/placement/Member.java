@@ -17,17 +17,18 @@ public record Member(
         Optional<String> lostKubernetesNode,
         Mobility mobility) {
 
-    /// How a member may be moved for rebalancing, ordered from least to most movable.
+    /// What the operator may replace to move a data node to another Kubernetes node. Ordered from least to most
+    /// movable.
     public enum Mobility {
         /// The pod must not be moved: its volume or affinity ties it to its Kubernetes node, or an earlier
         /// operator release created it.
         NONE,
 
-        /// The pod may be replaced. It keeps its volume, if it has one.
+        /// The pod may be deleted and re-created to move it. It keeps its volume, if it has one.
         POD,
 
-        /// Both the pod and its volume may be replaced. Applies to a volume that itself replaced a lost one,
-        /// and was provisioned wherever capacity was free.
+        /// Both the pod and its volume may be replaced to move the data node. This applies only to a volume
+        /// that was created after a Kubernetes node failed, and so ended up wherever there was room.
         POD_AND_VOLUME
     }
 }

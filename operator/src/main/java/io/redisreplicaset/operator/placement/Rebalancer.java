@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses a member to move away from a Kubernetes node or zone whose loss would block the set. Not thread-safe.
+/// Chooses a pod to move when so many data nodes share a Kubernetes node or zone that losing it would lose the quorum.
+/// Not thread-safe.
 ///
-/// Only the scheduler knows whether a pod fits elsewhere, so a move may end where it began. It is then repeated with a
-/// backoff, or as soon as there is a new destination.
+/// Only the scheduler knows whether the pod fits elsewhere, so it may be scheduled in the same place again. The move is
+/// then retried after a backoff, or as soon as another Kubernetes node is available.
 public final class Rebalancer {
     static final Duration FIRST_BACKOFF = Duration.ofMinutes(15);
     private static final Duration MAX_BACKOFF = Duration.ofDays(1);
@@ -27,8 +28,8 @@ public final class Rebalancer {
 
     /// A decision to move a data node's pod to another Kubernetes node.
     ///
-    /// @param replacesVolume true if the pod returned to the same Kubernetes node after an earlier move, which
-    ///     shows that its volume is tied to that node
+    /// @param replacesVolume whether the pod also gets a new volume. This is needed if an earlier move ended on the
+    ///     same Kubernetes node, which shows that the volume is tied to that node
     public record Move(Member member, Destination to, boolean replacesVolume) {}
 
     private final Set<Destination> tried = new HashSet<>();
@@ -36,9 +37,10 @@ public final class Rebalancer {
     private int moves;
     private Instant notBefore = Instant.MIN;
 
-    /// Returns the next move, if any. Call only while the set is healthy and idle, and its voters are concentrated.
+    /// Returns the next pod to move, if any. Call only while the replica set is healthy and idle, and too many of
+    /// its data nodes share a Kubernetes node or zone.
     ///
-    /// @param spreadsOverZones whether the scheduler would prefer another zone at all
+    /// @param spreadsOverZones whether the scheduler tries to spread these pods over zones
     public Optional<Move> next(
             FaultDomains domains, List<Destination> destinations, boolean spreadsOverZones, NodeFailureSpec spec) {
         if (hasArrived(domains.members())) {
@@ -74,7 +76,8 @@ public final class Rebalancer {
         moves = 0;
     }
 
-    /// Returns the destinations where the member would share its fault domain with fewer members than now.
+    /// Returns the destinations where a moved pod would share its Kubernetes node (or zone) with fewer data nodes
+    /// than it does now.
     private static List<Destination> lessCrowded(
             FaultDomains domains,
             List<Destination> destinations,
@@ -90,7 +93,8 @@ public final class Rebalancer {
                 .toList();
     }
 
-    /// Chooses the most movable member. Ties prefer a replica, then the highest ordinal.
+    /// Chooses the data node with the fewest restrictions on moving it. In a tie, prefers a replica to the master,
+    /// and then the highest ordinal.
     private static Optional<Member> choose(ClusterView view, List<Member> crowded) {
         return crowded.stream()
                 .filter(member -> member.mobility() != Member.Mobility.NONE)
@@ -105,7 +109,7 @@ public final class Rebalancer {
         Instant now = view.now();
         Move before = last;
         if (before != null && before.member().equals(member)) {
-            // Return the previous move again: the pod has not been replaced, so that move is still pending.
+            // The pod that was chosen last time has not been re-created yet, so repeat the decision to move it.
             return Optional.of(before);
         }
         boolean cameBack = before != null

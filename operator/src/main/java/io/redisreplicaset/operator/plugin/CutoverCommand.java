@@ -58,8 +58,8 @@ final class CutoverCommand implements Callable<Integer> {
         }
     }
 
-    /// Returns the value of the annotation that requests the cut-over. Fails if the cut-over cannot run now,
-    /// because a pending request would run unexpectedly once the set is repaired.
+    /// Returns the annotation value that asks the operator to move writes from the external server to this replica
+    /// set. Fails if that cannot run now, because the request would stay pending and run unexpectedly later.
     private String annotationValue(NamedSet named, RedisReplicaSet set) throws PluginException {
         Phase phase = set.getStatus().phase();
         if (phase == Phase.PAUSED || phase == Phase.INVALID) {
@@ -79,8 +79,8 @@ final class CutoverCommand implements Callable<Integer> {
         return isUnfenced ? DesiredSource.UNFENCED : DesiredSource.SAFE;
     }
 
-    /// Waits for the operator to remove the annotation, which it does once no failover can undo the cut-over, or on
-    /// failure.
+    /// Waits for the operator to remove the request annotation. It does so when writes have permanently moved to
+    /// this replica set, or when the move has failed.
     private RedisReplicaSet await(NamedSet named) throws PluginException, InterruptedException {
         long began = System.nanoTime();
         RedisReplicaSet set = named.read();
@@ -95,7 +95,8 @@ final class CutoverCommand implements Callable<Integer> {
             Thread.sleep(POLL_INTERVAL);
             set = named.read();
         }
-        // Without spec.source, status.source is cleared right after the cut-over, so null means success.
+        // A null status.source also counts as success. If the user has removed spec.source, the operator clears
+        // status.source as soon as the migration completes.
         if (!isCutOver(set) && set.getStatus().source() != null) {
             Thread.sleep(EVENT_DELAY);
             throw new PluginException(

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 final class FailoverText {
     private static final int BAR_COLUMNS = 50;
 
-    /// Event reasons in order of occurrence, to break ties: timestamps are in whole seconds, and most failovers take
-    /// less.
+    /// The Event reasons in the order in which a failover emits them. Used to sort Events with equal timestamps,
+    /// because timestamps are in whole seconds and most failovers take under a second.
     private static final List<String> REASONS = Stream.of(
                     Reason.MASTER_SUSPECTED,
                     Reason.FAILOVER_BLOCKED,

@@ -55,8 +55,8 @@ final class RestartCommand implements Callable<Integer> {
             Set<String> oldPods = podUids(named);
             Map<String, @Nullable String> annotations = new HashMap<>();
             annotations.put(RestartRequest.ANNOTATION, Instant.now().toString());
-            // Remove the user's earlier approval to replace the master pod. It names a pod revision, which a restart
-            // does not change, so it would approve this restart too.
+            // Remove any earlier approval to replace the master pod, so that it does not count for this restart. An
+            // approval is tied to a pod revision, and a restart keeps the same revision.
             annotations.put(MaintenanceIntentReader.APPROVE_MASTER_UPDATE, null);
             named.annotate(annotations);
             print("Requested a rolling restart of " + named.name());

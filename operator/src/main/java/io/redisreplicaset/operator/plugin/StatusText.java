@@ -73,12 +73,14 @@ final class StatusText {
             // Hide Reconciling and Stalled, which only repeat what other conditions report.
             case RECONCILING, STALLED -> false;
             case SOURCE_LINKED -> true;
-            // All other conditions, including future ones, name a healthy state and are shown unless true.
+            // For all other conditions, including future ones, True means healthy. Show them only when they are not
+            // True.
             default -> !holds;
         };
     }
 
-    /// Draws the master's tree first, then nodes with no upstream in the set, then nodes in a replication cycle.
+    /// Draws the replication tree. The master and its replicas come first, then nodes that replicate from no known
+    /// node, then nodes that replicate from each other in a cycle.
     private List<String> tree() {
         status.nodes().stream()
                 .sorted(Comparator.comparing(

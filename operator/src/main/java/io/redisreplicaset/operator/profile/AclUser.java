@@ -20,8 +20,11 @@ public record AclUser(String rules, List<Password> passwords, boolean isPassword
     /// Beyond this count, the oldest password is dropped before its grace period ends.
     static final int MAX_PASSWORDS = 8;
 
+    /// One password of an ACL user.
+    ///
     /// @param hash SHA-256 in hex, as in ACL rules
-    /// @param replacedAt when all serving data nodes began to accept a newer password
+    /// @param replacedAt the start of this password's grace period: when all serving data nodes began to accept a
+    ///     newer one
     public record Password(String hash, Optional<Instant> replacedAt) {}
 
     public AclUser {

@@ -21,7 +21,8 @@ public record ConfigChange(String subject, RuntimeConfig profile) {
         }
         desired.rules().forEach((name, rules) -> {
             AclUser present = stored.users().getOrDefault(name, new AclUser("", List.of()));
-            // Rules and nopass change together, so a user never becomes passwordless while its new rules are rejected.
+            // Apply the ACL rules and `nopass` as one change. Otherwise, if the new rules were rejected, the user could
+            // become passwordless with its old permissions.
             if (!present.rules().equals(rules) || present.isPasswordless() != desired.isPasswordless(name)) {
                 String subject =
                         name.equals(AclUser.DEFAULT) ? "spec.auth.defaultUser" : "spec.auth.users[" + name + "]";

@@ -27,12 +27,13 @@ public record DesiredRuntimeConfig(
         boolean isDefaultPasswordless) {
     private static final String EVERYTHING = "~* &* +@all";
 
-    /// The directive that keeps client connections open which a replica proxies to the master. They normally have a
-    /// maximum age, but a client of the `<set>-all` Service would not reach the master by reconnecting.
+    /// The directive that lets a replica forward a client's connection to the master with no time limit. Normally
+    /// such a connection is closed after a while. That would not help a client of the `<set>-all` Service, which
+    /// may just reconnect to a replica.
     private static final String PERSISTENT_PROXY = "replicaset-proxy-persistent";
 
-    /// The directive that makes Sentinel replies announce the dedicated master port. Enabled by default only in new
-    /// sets, because a NetworkPolicy written for an existing set's Sentinel clients may not allow that port.
+    /// The directive that makes Sentinel replies announce the port that always forwards to the master. It is on by
+    /// default only in new replica sets, because an existing NetworkPolicy may block that port.
     static final String ANNOUNCE_MASTER_PORT = "replicaset-sentinel-announce-master-port";
 
     public DesiredRuntimeConfig {
@@ -57,7 +58,7 @@ public record DesiredRuntimeConfig(
                 config, rules, passwords, setPassword, auth.rotationGrace(), spec.allowsPasswordless());
     }
 
-    /// Builds the desired state with settings only, for a runtime without Secrets.
+    /// Builds the desired configuration without ACL users or passwords, for `rrs local`, which has no Secrets.
     public static DesiredRuntimeConfig ofConfig(RedisReplicaSetSpec spec) {
         return new DesiredRuntimeConfig(configOf(spec), Map.of(), Map.of(), Optional.empty(), Duration.ZERO, false);
     }
@@ -73,7 +74,8 @@ public record DesiredRuntimeConfig(
 
     /// Returns the desired directives that can be applied without a restart.
     ///
-    /// @param present the current directives, used if the spec does not say whether to announce the master port
+    /// @param present the current directives. `ANNOUNCE_MASTER_PORT` keeps its value from here unless the spec sets
+    ///     it
     Map<String, String> liveConfig(Map<String, String> present) {
         Map<String, String> live = ConfigKeys.live(config);
         Optional.ofNullable(present.get(ANNOUNCE_MASTER_PORT))
@@ -85,7 +87,7 @@ public record DesiredRuntimeConfig(
         return isDefaultPasswordless && user.equals(AclUser.DEFAULT);
     }
 
-    /// Returns the desired ACL user, keeping its current passwords (`present`) valid.
+    /// Builds an ACL user with the desired rules and password. Its current passwords, given in `present`, stay valid.
     AclUser account(String user, String userRules, List<AclUser.Password> present) {
         return withPassword(user, new AclUser(userRules, present, isPasswordless(user)));
     }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.profile;
 
-/// The observed state of one data node, for distributing the runtime configuration.
+/// The state of one data node, used to decide when to send it new settings and passwords.
 ///
 /// @param isUpToDate whether the data node runs the desired pod revision
 /// @param serial the configuration version that it last reported; 0 if it has reported none, or is testing a change
@@ -8,7 +8,7 @@ public record ProfileNode(String name, State state, boolean isMaster, boolean is
     public enum State {
         ANSWERS,
 
-        /// The coordinator cannot reach the data node, but clients may still be routed to it.
+        /// The operator cannot reach the data node, but clients may still be routed to it.
         OUT_OF_REACH,
 
         /// The data node serves no clients, and may come back with outdated settings and passwords.

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides the next step from the stored runtime configuration towards the desired one.
+/// Decides the next step in rolling out changed settings, ACL users and passwords to the data nodes.
 ///
 /// @param refusals the error for each change that a data node rejected
-/// @param isPublished whether the desired password has been published to applications
+/// @param isPublished whether the Secret that applications read already holds the desired password
 public record ProfilePlanner(
         RuntimeConfig stored,
         DesiredRuntimeConfig desiredConfig,
@@ -39,9 +39,9 @@ public record ProfilePlanner(
                 .orElseGet(this::idle);
     }
 
-    /// Raises the stored configuration's version number (serial) above the highest that a data node reports,
-    /// because nodes never accept a lower one. Needed after the configuration is restored from a backup. If only
-    /// this process's cached copy is stale, the write fails.
+    /// Raises the stored configuration's version number if a data node reports a higher one, because data nodes
+    /// reject older versions. This happens after the configuration is restored from a backup. If the real cause is
+    /// a stale cache, the write fails harmlessly.
     private Optional<ProfileStep> advanceSerial() {
         long latest = nodes.stream().mapToLong(ProfileNode::serial).max().orElse(0);
         return latest > stored.serial() ? Optional.of(new Store(stored.after(latest))) : Optional.empty();
@@ -97,8 +97,8 @@ public record ProfilePlanner(
                 .filter(node -> node.state() != ProfileNode.State.REFUSES_TO_RUN)
                 .toList();
         if (viable.isEmpty()) {
-            // Store the change without testing it on a data node: none can start, so none can be harmed, and the change
-            // may fix them.
+            // No data node is able to start, so store the change untested. It cannot break a running node, and it may
+            // fix the startup failure.
             return Optional.of(new Store(proposal.profile()));
         }
         return viable.stream()

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProfileText {
     private static final String NO_PASSWORD = "nopass";
 
-    /// Protected mode refuses every remote connection while `default` needs no password, replication included. The
-    /// directive is therefore derived from that user and not stored in [RuntimeConfig#config]: a node gets both at
-    /// once.
+    /// The directive that must be off while the `default` user needs no password, or Redis would refuse all remote
+    /// connections, including replication. It is derived from that user instead of stored in
+    /// [RuntimeConfig#config], so that a node gets both changes at once.
     private static final String PROTECTED_MODE = "protected-mode";
 
     private ProfileText() {}
@@ -45,8 +45,8 @@ public final class ProfileText {
         return String.join("\n", lines) + "\nend\n";
     }
 
-    /// Returns the keyword that starts a directive's line. A newer directive uses `optional-config`, which an older
-    /// data node skips; it would reject an unknown directive on a `config` line.
+    /// Returns the keyword that starts a directive's line: `config`, or `optional-config` if older data nodes do
+    /// not know the directive. A node skips an unknown optional directive instead of rejecting it.
     private static String verbOf(String directive) {
         return directive.equals(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT) ? "optional-config" : "config";
     }

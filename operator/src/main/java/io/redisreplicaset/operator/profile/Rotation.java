@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 final class Rotation {
     private Rotation() {}
 
-    /// Adds a user's new password, requires a password again, or removes a user. Data nodes cannot reject these
-    /// changes, so they are stored without waiting for any node.
+    /// Returns the next ACL change of these kinds: adding a password, turning off `nopass`, or removing a user.
+    /// Data nodes cannot reject such a change, so it is stored without first testing it on one.
     static Optional<Store> begin(RuntimeConfig stored, DesiredRuntimeConfig desired) {
         for (Map.Entry<String, AclUser> user : stored.users().entrySet()) {
             String name = user.getKey();
@@ -43,8 +43,8 @@ final class Rotation {
         return Optional.empty();
     }
 
-    /// Starts or ends the grace period of a user's old passwords. Call only when all serving data nodes have
-    /// applied `stored`.
+    /// Starts the grace period of a user's replaced passwords, and removes them once it has passed. Call only when
+    /// all serving data nodes have applied the `stored` configuration.
     static Optional<Store> retire(RuntimeConfig stored, Duration grace, Instant now) {
         for (Map.Entry<String, AclUser> user : stored.users().entrySet()) {
             List<AclUser.Password> before = user.getValue().passwords();
@@ -76,8 +76,8 @@ final class Rotation {
                 .min(Comparator.naturalOrder());
     }
 
-    /// Returns the next step in rotating the password that the operator and data nodes use among themselves. Call
-    /// only when every data node has applied `stored`.
+    /// Returns the next step in rotating the internal password, with which the operator and the data nodes
+    /// authenticate to each other. Call only when every data node has applied the `stored` configuration.
     static Optional<Store> ofInternalPassword(RuntimeConfig stored, String wanted) {
         List<String> present = stored.setPasswords();
         if (present.equals(List.of(wanted))) {

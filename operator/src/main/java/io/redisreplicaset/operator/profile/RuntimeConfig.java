@@ -31,8 +31,8 @@ public record RuntimeConfig(
         return create(desired, Map.of(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT, "yes"), now);
     }
 
-    /// Rebuilds the runtime configuration of an existing set after the stored one was lost. Defaults that apply
-    /// only to new sets are left out.
+    /// Rebuilds an existing replica set's configuration after the stored copy was lost. It does not add the default
+    /// settings that only new replica sets get.
     public static RuntimeConfig replacement(DesiredRuntimeConfig desired, Instant now) {
         return create(desired, Map.of(), now);
     }
@@ -40,8 +40,8 @@ public record RuntimeConfig(
     private static RuntimeConfig create(DesiredRuntimeConfig desired, Map<String, String> defaults, Instant now) {
         Map<String, AclUser> users = new TreeMap<>();
         desired.rules().forEach((name, rules) -> users.put(name, desired.account(name, rules, List.of())));
-        // Use the current time as the version number, so that it cannot equal a version that running data nodes still
-        // have from a lost configuration.
+        // Start the version number at the current time. If an earlier configuration was lost, running data nodes still
+        // have its version number, and the new one must differ.
         return new RuntimeConfig(
                 now.toEpochMilli(),
                 desired.liveConfig(defaults),
@@ -50,7 +50,7 @@ public record RuntimeConfig(
                 desired.setPassword().stream().toList());
     }
 
-    /// Returns a copy with the version number `earlier + 1`.
+    /// Returns a copy of this configuration whose version number is `earlier + 1`.
     RuntimeConfig after(long earlier) {
         return new RuntimeConfig(earlier + 1, config, startConfig, users, setPasswords);
     }

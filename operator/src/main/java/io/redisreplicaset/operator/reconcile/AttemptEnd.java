@@ -16,8 +16,8 @@ import java.util.Optional;
 final class AttemptEnd {
     private AttemptEnd() {}
 
-    /// Returns metrics for a promotion that was observed only after its failover had already been closed; empty if
-    /// this step records none.
+    /// Returns the metrics for a failover that succeeded late: the operator saw the new master only after it had
+    /// ended the failover. Empty if `step` records no such promotion.
     static Optional<FailoverFigures> afterClosing(SetRecord before, FailoverStep step) {
         return step.actions().stream()
                 .filter(Action.SaveRecord.class::isInstance)
@@ -38,7 +38,8 @@ final class AttemptEnd {
         boolean isCompleted = after.master()
                 .filter(master -> master.epoch() == attempt.epoch())
                 .isPresent();
-        // Count the election that wakes a hibernated set as a bootstrap, so that it does not fire failover alerts.
+        // A replica set elects a master when it resumes from hibernation. Count that as a first start (bootstrap), so
+        // that it does not fire failover alerts.
         boolean isWaking = attempt.kind().replacesMaster() && !attempt.replacesMaster();
         Optional<LastFailover> times =
                 isCompleted && attempt.replacesMaster() ? after.lastFailover() : Optional.empty();

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps failover working for one set while its reconcile hangs in a request, or has failed and waits for a retry.
+/// A watchdog that runs failovers for one replica set while its reconcile hangs in a request or waits for a retry.
 ///
-/// The guard is armed when a reconcile starts and disarmed when one succeeds. If it stays armed for [#INTERVAL], its
-/// own thread runs the check at that interval. [#arm] and [#disarm] belong to the thread that reconciles the set.
+/// It is armed when a reconcile starts, and disarmed when one succeeds. While it is armed, a separate thread checks
+/// every [#INTERVAL] whether a failover is due. Call [#arm] and [#disarm] only from the reconcile thread.
 final class FailoverGuard {
     static final Duration INTERVAL = Duration.ofMillis(250);
 

@@ -74,7 +74,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The coordinator's runtime for one replica set on Kubernetes, where each data node is a pod.
+/// Connects one replica set's failover logic to Kubernetes: reports the state of the pods, and executes the decisions.
 final class KubernetesSetRuntime implements SetRuntime {
     private static final int REPORT_TRIES = 3;
     private static final String RECONCILING = "reconciling";
@@ -101,7 +101,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final AnnotationCommands commands;
     private final SetJournal journal = new SetJournal();
 
-    /// The desired state: the last accepted spec, with the annotations seen by the last reconcile.
+    /// The desired state. It combines the last valid spec with the annotations seen by the last reconcile.
     private volatile RedisReplicaSet wanted;
 
     /// Why the stored spec was rejected, if it was. Written only by the reconcile thread.
@@ -110,7 +110,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The resource as last read from or written to the API server. Updated by the reconcile and the [FailoverGuard].
     private volatile RedisReplicaSet stored;
 
-    // The `ConfigApplied` condition, set by `advanceChanges` for the next status report.
+    // The `ConfigApplied` condition to include in the next status update. Computed by `advanceChanges`.
     private @Nullable SetCondition configured;
     private SourceSync.Result sourced = SourceSync.Result.NOTHING;
 
@@ -276,8 +276,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
         SetIntent intent = IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set));
-        // Hold the rolling update until an in-place resize has been tried for this spec, or pods that only need
-        // resizing would be replaced.
+        // Delay the rolling update until the operator has tried to resize the pods in place. Otherwise it would replace
+        // pods that only need different CPU or memory.
         return backgroundWrites.pods().hasTried(set)
                 ? dryRunGate.applyTo(intent)
                 : intent.with(intent.maintenance().withUpdateHeld(new RolloutGates.Hold.Undecided()));
@@ -313,7 +313,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         return PodMembers.movable(DefaultResources.addTo(pod, set.getSpec(), stored.getStatus()));
     }
 
-    /// Stores the default requests of a new set in its status, before its first pod is created.
+    /// Chooses default CPU and memory requests for a new replica set, and stores them in its status before the
+    /// first pod is created.
     void chooseDefaultResources() {
         RedisReplicaSet set = wanted;
         for (int tries = 0; tries < REPORT_TRIES && requests.areDue(set, stored.getStatus()); tries++) {
@@ -324,7 +325,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         }
     }
 
-    /// Returns the container image for newly created data nodes.
+    /// Returns the container image that a data node's pod gets if it is created now.
     String image() {
         return NodeImage.of(wanted.getSpec(), stored.getStatus(), cluster.dataNodeImage());
     }
@@ -474,15 +475,16 @@ final class KubernetesSetRuntime implements SetRuntime {
         return reference.toString();
     }
 
-    /// Treats the master as unrouted if its Service is missing, because an EndpointSlice alone routes no traffic.
+    /// Returns the view without a master endpoint if the master's Service is missing. An EndpointSlice alone routes
+    /// no traffic, so clients cannot reach the master then.
     private ClusterView asClientsSee(ClusterView view) {
         return cluster.hasMasterService().test(wanted)
                 ? view
                 : new ClusterView(view.record(), view.observed().unrouted(view.now()), view.intent(), view.now());
     }
 
-    /// Reports the failure that ended a reconcile, unless the set was deleted meanwhile. The status is skipped while
-    /// the API server does not answer.
+    /// Reports a failed reconcile in an Event and in the status, unless the replica set was deleted meanwhile. If
+    /// the API server did not answer, no status update is attempted.
     void reconcileFailed(RuntimeException failure) {
         Obstacles.Source reconcile = obstacles.source(RECONCILING);
         List<String> why = List.of(PlainReason.of(failure));
@@ -492,8 +494,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         }
         try {
             changeStatus(status -> {
-                // Record the failure only after `changeStatus` has reread the resource, so that no Event is emitted for
-                // a deleted set.
+                // Record the failure inside this callback, which runs after the resource has been reread. If the
+                // resource was deleted, that is known by now and no Event is emitted.
                 reconcile.record(why);
                 return status.epoch() == 0 && status.phase() != Phase.INVALID
                         ? status.toBuilder()
@@ -547,20 +549,21 @@ final class KubernetesSetRuntime implements SetRuntime {
         requests.warn(desiredSet, annotated.getStatus(), stored.getStatus());
         MemoryReport.events(annotated.getStatus(), stored.getStatus()).forEach(this::emit);
         sourced.usedUp().ifPresent(annotation -> commands.remove(annotated, annotation));
-        // Blocked takes precedence: an invalid spec must not silence the alert for a set without a master.
+        // Report the phase Blocked even if the spec is also invalid, so that the alert for a missing master keeps
+        // firing.
         Phase phase = refusal.isPresent() && step.phase() != Phase.BLOCKED ? Phase.INVALID : step.phase();
         cluster.metrics().update(reference, StatusGauges.of(desiredSet, stored.getStatus(), phase));
     }
 
-    /// Updates the status and metrics of a set for which the coordinator is not running.
+    /// Updates a replica set's status and metrics while the failover logic is not running for it.
     void reportWithoutCoordinator(UnaryOperator<RedisReplicaSetStatus> change, Phase phase) {
         changeStatus(change);
         cluster.metrics().update(reference, StatusGauges.of(wanted, stored.getStatus(), phase));
     }
 
-    /// Rereads the resource and updates its status, without the coordinator's lock. The [FailoverGuard] may run a
-    /// failover and replace [#stored] meanwhile, so the write is conditional on the resourceVersion read here. It
-    /// would otherwise overwrite that failover's state.
+    /// Rereads the resource and updates its status. No lock is held, so the [FailoverGuard] may run a failover and
+    /// replace [#stored] at the same time. To avoid overwriting that failover's state, the write is conditional on
+    /// the resourceVersion read here.
     private void changeStatus(UnaryOperator<RedisReplicaSetStatus> change) {
         RedisReplicaSet read = store.read();
         stored = read;

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 ///
 /// @param steadyClock a monotonic clock, for timeouts and delays
 /// @param wallClock for user-visible times, and for comparing with API server timestamps
-/// @param dataNodeImage the default image for sets that specify none
-/// @param coordinator this process's ID, unique among all coordinators past and present
+/// @param dataNodeImage the default image for replica sets that specify none
+/// @param coordinator the ID of this operator process, which no other process ever uses
 record ReconcileContext(
         KubernetesClient client,
         SetPods pods,

@@ -34,8 +34,9 @@ final class ResourceRequests {
         this.pvcs = pvcs;
     }
 
-    /// Whether the set is about to create its first pod and has no defaults yet. A set that starts with data (kept
-    /// volumes, a backup, a snapshot, a source) gets none, since the data may not fit them.
+    /// Whether to choose default CPU and memory requests now, just before the first pod is created. A replica set
+    /// that starts with existing data (from volumes, a backup, a snapshot or `spec.source`) gets no defaults,
+    /// because the data may not fit.
     boolean areDue(RedisReplicaSet set, RedisReplicaSetStatus status) {
         RedisReplicaSetSpec spec = set.getSpec();
         return DefaultResources.applyTo(spec)
@@ -48,13 +49,15 @@ final class ResourceRequests {
                 && pvcs.of(set).pvcs().isEmpty();
     }
 
-    /// @param pod the pod as it would be created without default requests
+    /// Chooses the default CPU and memory requests.
+    ///
+    /// @param pod the pod as it would be created without them
     ResourcesSpec choose(RedisReplicaSet set, Pod pod) {
         return DefaultResources.choose(set.getSpec(), admitted(pod));
     }
 
-    /// Dry-runs the pod to learn the LimitRange defaults. A rejection is ignored: a quota may reject the pod precisely
-    /// because it has no requests.
+    /// Creates the pod in a dry run, to see which defaults a LimitRange adds. A rejection is ignored, because a
+    /// ResourceQuota may reject a pod that has no resource requests yet.
     private Pod admitted(Pod pod) {
         try {
             return env.client()

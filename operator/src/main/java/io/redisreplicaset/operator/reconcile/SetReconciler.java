@@ -55,7 +55,8 @@ import org.jspecify.annotations.Nullable;
         // Reconcile even if `metadata.generation` is unchanged, because users request actions such as a switchover
         // through annotations.
         generationAwareEventProcessing = false,
-        // There is no finalizer, so delete events are needed to drop a set's in-memory state.
+        // Also reconcile when a RedisReplicaSet is deleted. It has no finalizer, so this is the only chance to free its
+        // in-memory state.
         triggerReconcilerOnAllEvents = true,
         maxReconciliationInterval = @MaxReconciliationInterval(interval = 1, timeUnit = TimeUnit.MINUTES))
 public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoCloseable {
@@ -91,10 +92,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             PodReconciler podReconciler,
             SetRecovery recovery) {}
 
-    /// @param dataNodeImage the default image for sets that specify none
+    /// @param dataNodeImage the default image for replica sets that specify none
     /// @param operatorImage the image that restores backups
-    /// @param coordinator this process's ID, unique among all coordinators past and present
-    /// @param leads false while this process is a standby
+    /// @param coordinator the ID of this operator process, which no other process ever uses
+    /// @param leads whether this process holds the leader lease
     public SetReconciler(
             KubernetesClient client,
             SetEvents events,
@@ -188,7 +189,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         }
     }
 
-    /// Reconciles as the leader. A failure is reported in the status, and the Operator SDK retries.
+    /// Runs one reconcile while this operator holds the leader lease. An exception is reported in the status and
+    /// rethrown, so that the Operator SDK retries.
     private Duration lead(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         try {
             Duration wait = reconcileOnce(watched, set, here);
@@ -256,7 +258,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return Duration.ofMillis(Math.clamp(wait.toMillis(), SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));
     }
 
-    /// Returns how urgently this process, if it is a standby, should take the lease. Thread-safe.
+    /// Returns how urgently this operator, if it is a standby, should take over the leader lease. Thread-safe.
     public Takeover takeover() {
         return sets.takeover();
     }
@@ -286,7 +288,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             }
         }
         if (hasStarted(set)) {
-            // Create the failover coordinator now, so that `FailoverGuard` can run a failover if one of the API
+            // Start monitoring the data nodes now, so that `FailoverGuard` can still run a failover if one of the API
             // requests below hangs.
             watched.coordinator();
         }
@@ -314,7 +316,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                     .clearDeletedMaster(set, here.cluster().pods().of(set));
         }
         Duration wait = Duration.between(now, next);
-        // A running set may just have switched to this release's default image. If so, start the rolling update now.
+        // This reconcile may have changed the desired image to the operator's new default. If so, reconcile again at
+        // once to start the rolling update.
         boolean hasOtherImage = !image.equals(watched.runtime().image());
         return hasOtherImage ? SHORTEST_WAIT : bounded(wait);
     }
@@ -332,8 +335,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return hold instanceof RecoveryStep.Blocked ? LONGEST_WAIT : BACKUP_WAIT;
     }
 
-    /// Reconciles child objects, Secrets, PVCs and pod metadata before the failover logic runs. Once the set has
-    /// started, a rejected write here does not fail the reconcile.
+    /// Reconciles child objects, Secrets, PVCs and pod metadata before the failover logic runs. For a replica set
+    /// that is already running, a rejected API write does not fail the reconcile.
     private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         Obstacles obstacles = watched.runtime().obstacles();
         BackgroundApiWrites apiWrites = watched.runtime().backgroundWrites();
@@ -341,8 +344,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         if (hasStarted(set)) {
             apiWrites.children().run(set, () -> here.children().apply(set));
         } else {
-            // For a new set, apply the child objects synchronously: no pod may be created before its ServiceAccount, or
-            // while another owner's Service has the set's name.
+            // For a new replica set, wait for the child objects before creating any pod. The pods need the
+            // ServiceAccount, and must not start if the Service's name is already taken.
             apiWrites.children().runNow(set, () -> here.children().apply(set));
         }
         watched.secrets().refresh(set);
@@ -370,8 +373,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return set.getStatus().epoch() > 0;
     }
 
-    /// Rejects an invalid spec. A running set continues with the last valid one, so that failover still works.
-    /// Scheduled backups are suspended, because a backup uses the stored spec.
+    /// Rejects an invalid spec. A running replica set continues with the last valid spec, so that failover still
+    /// works. Scheduled backups are suspended, because they would read the invalid one.
     private Duration refuse(WatchedSet watched, RedisReplicaSet set, SpecRejection refusal, Parts here)
             throws InterruptedException {
         boolean isNew = !refusal.isReportedIn(set.getStatus());

@@ -22,9 +22,10 @@ record SpecRejection(List<Problem> problems, long generation) {
         return status.phase() == Phase.INVALID && message().equals(status.phaseReason());
     }
 
-    /// Returns the status with the phase forced to `Invalid` and the `Accepted` condition false.
+    /// Returns the status with the phase set to `Invalid` and the `Accepted` condition false.
     ///
-    /// @param stored supplies the condition's transition time, so that an idle set causes no write
+    /// @param stored the status in the API server. Its condition timestamp is kept, so that repeating the same
+    ///     rejection causes no status write
     RedisReplicaSetStatus describe(RedisReplicaSetStatus status, RedisReplicaSetStatus stored, Instant now) {
         SetCondition fresh = ConditionReport.refused(problems, now, generation);
         SetCondition refused = fresh.replacedIn(stored.conditions()).stream()

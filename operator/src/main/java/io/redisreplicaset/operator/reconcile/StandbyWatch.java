@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Decides from a standby operator's observations of one replica set how urgently to take the lease. Thread-safe.
+/// Decides how urgently a standby operator should take over the leader lease, based on the health of one replica set.
+/// Thread-safe.
 final class StandbyWatch {
     /// How long the leader has to begin a failover that is due. A healthy one needs some tens of milliseconds.
     static final Duration LEADER_GRACE = Duration.ofSeconds(1);
@@ -18,9 +19,9 @@ final class StandbyWatch {
     private Takeover takeover = Takeover.AT_EXPIRY;
     private @Nullable Instant dueSince;
 
-    /// Records an observation.
+    /// Updates how urgently to take over the leader lease, from the latest health check of the replica set.
     ///
-    /// @return the maximum delay until the next observation
+    /// @return the maximum delay until the next check
     synchronized Duration observed(SetCoordinator.Observation observation, Instant now) {
         Instant since = Objects.requireNonNullElse(dueSince, now);
         dueSince = observation.urgency() == Urgency.FAILOVER_DUE ? since : null;
@@ -38,17 +39,18 @@ final class StandbyWatch {
         return wait.compareTo(limit) < 0 ? wait : limit;
     }
 
-    /// Records that this standby operator cannot observe the set: it has not started, or its status or credentials
-    /// have not been read.
+    /// Records that this standby operator cannot check the replica set's health. Either the replica set has not
+    /// started, or its status or credentials have not been read.
     ///
-    /// @return the maximum delay until the next attempt
+    /// @return the maximum delay until the next try
     synchronized Duration unobserved() {
         takeover = Takeover.IF_SILENT;
         dueSince = null;
         return POLL_WHILE_DEGRADED;
     }
 
-    /// Clears the takeover urgency, when this process leads or the set is paused.
+    /// Cancels any plan to take over the leader lease early. Called when this operator is the leader, or the
+    /// replica set is paused.
     synchronized void reset() {
         takeover = Takeover.AT_EXPIRY;
         dueSince = null;

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// The in-memory state of one replica set between reconciles. Confined to the reconcile thread, except for
 /// [#notifyChange], [#takeover], [#shown] and the [FailoverGuard] check.
 final class WatchedSet implements AutoCloseable {
-    /// How long a standby operator caches a set's passwords and certificates. A set that looks degraded uses the
-    /// shorter age below, because the real cause may be that the leader has rotated them.
+    /// How long a standby operator caches a healthy replica set's passwords and certificates. They are reread
+    /// sooner if it looks unhealthy, because the leader may simply have rotated them.
     private static final Duration CREDENTIALS_MAX_AGE = Duration.ofSeconds(50);
 
     private static final Duration CREDENTIALS_MAX_AGE_DEGRADED = Duration.ofSeconds(4);
@@ -68,12 +68,13 @@ final class WatchedSet implements AutoCloseable {
         }
     }
 
-    /// Prepares a reconcile as the leader, by clearing any request to take over the lease made while on standby.
+    /// Called before each reconcile as the leader. Clears the state that this operator kept while it was a standby.
     void lead() {
         standby.reset();
     }
 
-    /// Prepares a standby reconcile: drops the set's metrics and expires the Secrets cached while leading.
+    /// Called before each reconcile as a standby. Drops what this operator kept as the leader, such as the replica
+    /// set's metrics and cached Secrets.
     void standBy() {
         runtime.obstacles().clear();
         snapshots.cancel();
@@ -82,9 +83,10 @@ final class WatchedSet implements AutoCloseable {
         cluster.metrics().forget(reference);
     }
 
-    /// Observes the set as a standby.
+    /// Checks the replica set's health while this operator is a standby, to decide whether to take over the leader
+    /// lease.
     ///
-    /// @return the maximum delay until the next observation
+    /// @return the maximum delay until the next check
     Duration observe() throws InterruptedException {
         RedisReplicaSet set = runtime.wanted();
         if (set.getStatus().epoch() == 0 || !credentials.ensure(set)) {
@@ -122,7 +124,8 @@ final class WatchedSet implements AutoCloseable {
         return snapshots;
     }
 
-    /// The pod failures already reported, by pod UID. Used only by the background task that updates pods.
+    /// Returns the failure message last reported for each pod, by pod UID, so that Events are not repeated. Used
+    /// only by the background task that updates pods.
     Map<String, String> reportedFailures() {
         return reportedFailures;
     }
@@ -137,7 +140,8 @@ final class WatchedSet implements AutoCloseable {
         return lastAccepted;
     }
 
-    /// Takes the last valid spec from the status, if another process has accepted a later one than this process.
+    /// Loads the last valid spec from `status.acceptedSpec` if that is newer than the one in memory. This happens
+    /// when another operator process accepted it.
     void recallAccepted(RedisReplicaSet set) {
         long known = lastAccepted == null ? 0 : runtime.wanted().getMetadata().getGeneration();
         Optional.ofNullable(set.getStatus().acceptedSpec())
@@ -146,14 +150,15 @@ final class WatchedSet implements AutoCloseable {
                 .ifPresent(this::accept);
     }
 
-    /// Returns the last accepted spec, which later changes are validated against. Null if the set had not started
-    /// by then, in which case any field may still change.
+    /// Returns the spec against which changes to immutable fields are checked: the last valid one. Null if the
+    /// replica set had not started yet, since any field may change until then.
     @Nullable
     RedisReplicaSetSpec lastInEffect() {
         return lastInEffect;
     }
 
-    /// Records the spec, and returns whether it differs from that of this process's last reconcile as leader.
+    /// Returns whether the spec has changed since this operator last reconciled it as the leader, and remembers it
+    /// for the next call.
     boolean isNewToLeader(RedisReplicaSetSpec spec) {
         boolean isNew = !spec.equals(lastLed);
         lastLed = spec;
@@ -166,7 +171,8 @@ final class WatchedSet implements AutoCloseable {
         runtime.accept(set);
     }
 
-    /// Returns the set's coordinator. The first call creates it, which starts monitoring the data nodes.
+    /// Returns the object that runs this replica set's failover logic. The first call creates it, which starts
+    /// monitoring the data nodes.
     SetCoordinator coordinator() {
         SetCoordinator present = coordinator;
         if (present == null) {
@@ -176,7 +182,8 @@ final class WatchedSet implements AutoCloseable {
         return present;
     }
 
-    /// The coordinator, unless the set is not being monitored. Thread-safe.
+    /// Returns the object that runs the failover logic, or empty if the replica set is not being monitored.
+    /// Thread-safe.
     Optional<SetCoordinator> activeCoordinator() {
         return Optional.ofNullable(coordinator);
     }
@@ -203,7 +210,7 @@ final class WatchedSet implements AutoCloseable {
         }
     }
 
-    /// Notifies the coordinator that a pod has changed. Thread-safe.
+    /// Wakes the failover logic because a pod has changed. Thread-safe.
     void notifyChange() {
         SetCoordinator present = coordinator;
         if (present != null) {

@@ -37,7 +37,8 @@ final class WatchedSets implements AutoCloseable {
         return Set.copyOf(sets.keySet());
     }
 
-    /// Returns the highest lease takeover urgency among all sets.
+    /// Returns how urgently this standby operator should take over the leader lease. The replica set with the most
+    /// urgent need decides.
     Takeover takeover() {
         return sets.values().stream()
                 .map(WatchedSet::takeover)

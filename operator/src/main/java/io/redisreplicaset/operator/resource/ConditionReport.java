@@ -37,7 +37,7 @@ public final class ConditionReport {
         this.generation = generation;
     }
 
-    /// Returns the conditions of an actively managed set.
+    /// Returns the status conditions of a replica set that has a valid spec and is not paused.
     static List<SetCondition> of(ClusterView view, FailoverStep step, long generation) {
         ConditionReport report = new ConditionReport(view, step, generation);
         return List.of(
@@ -63,8 +63,8 @@ public final class ConditionReport {
                 ConditionType.ACCEPTED, ConditionStatus.FALSE, Reason.SPEC_REJECTED.word(), message, now, generation);
     }
 
-    /// Returns the status with `Ready` and `MasterAvailable` false. Used for the status updates during a failover,
-    /// because the full set of conditions is recomputed only afterwards.
+    /// Returns the status with `Ready` and `MasterAvailable` set to false. Used during a failover, because the
+    /// conditions are otherwise not recomputed until it ends.
     public static RedisReplicaSetStatus withoutMaster(RedisReplicaSetStatus status, String why, Instant now) {
         StatusBuilder builder = status.toBuilder();
         for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
@@ -137,8 +137,8 @@ public final class ConditionReport {
                     name + " is master of epoch " + master.get().epoch()
                             + " and may refuse writes, because its disk is failing: "
                             + master.get().disk().error()
-                            // Append the phase reason if the master cannot persist its vote for a new epoch, because
-                            // that can block its replacement.
+                            // A master that cannot write its election vote to disk may block its own replacement. In
+                            // that case append the phase reason, which gives the details.
                             + (master.get().canPromise() ? "" : ". " + step.phaseReason()));
         }
         if (master.get().source().stage().isReadOnly()) {
@@ -157,8 +157,8 @@ public final class ConditionReport {
                                 + " but rejects writes: it cannot reach a majority of the set");
     }
 
-    /// Whether a master is serving but the Service does not route to it. Routing to a switchover's target is fine: the
-    /// endpoint moves before the promotion, and the target forwards clients to the master until then.
+    /// Whether the master is up but its Service does not route to it. During a switchover the Service may already
+    /// point to the next master. That counts as routed, because that node forwards clients to the current master.
     private boolean isUnrouted() {
         Optional<String> target =
                 view.record().attempt().flatMap(Attempt::target).map(Voter::name);

@@ -15,16 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The last step before a status is written: adds the obstacles, and sums all conditions up as `Stalled` and
-/// `Reconciling`, which kstatus and the health check for Argo CD read. Pure, and idempotent.
+/// Adds the operator's failing operations to a status, just before it is written. Also summarizes all conditions in
+/// `Stalled` and `Reconciling`, which kstatus and the Argo CD health check read. Pure and idempotent.
 public final class HealthReport {
-    /// Precedes the failing operation that is appended to `status.phaseReason`, so that the next report can find
-    /// and replace it.
+    /// The prefix of an error message that is appended to `status.phaseReason`. The next status update searches for
+    /// it to replace the old error.
     private static final String MARKER = "obstructed: ";
 
     private static final String SEPARATOR = "; ";
 
-    /// Leaves enough of the `phaseReason` length limit for the longest obstacle message.
+    /// The existing `phaseReason` is cut to this length before an error message is appended, so that the result
+    /// fits the field's length limit.
     private static final int MAX_PREFIX_CHARS = 300;
 
     private record Finding(String reason, String message) {
@@ -77,7 +78,7 @@ public final class HealthReport {
 
     private @Nullable String phaseReason() {
         String before = status.phaseReason();
-        // For an invalid spec, phaseReason holds only the validation errors.
+        // If the spec is invalid, phaseReason lists the validation errors. Append nothing to them.
         if (status.phase() == Phase.INVALID) {
             return before;
         }

@@ -19,7 +19,8 @@ public final class IntentReader {
     /// Requests a switchover to the named data node. Has no effect if that node is already the master.
     public static final String SWITCHOVER_TO = RedisReplicaSet.GROUP + "/switchover-to";
 
-    /// The user's approval, for the given epoch, to accept data loss and continue with the reachable nodes' data.
+    /// The annotation with which the user accepts data loss, so that the replica set can continue with the
+    /// reachable nodes' data. Its value is the epoch (election number) to which the approval applies.
     public static final String ALLOW_DATA_LOSS = RedisReplicaSet.GROUP + "/allow-data-loss";
 
     private IntentReader() {}

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads an [MaintenanceIntent] from the spec and annotations. These annotations are declarative, so the operator never
-/// removes them.
+/// Reads the maintenance settings ([MaintenanceIntent]) from the spec and annotations. These annotations describe a
+/// lasting state rather than a one-time request, so the operator never removes them.
 public final class MaintenanceIntentReader {
     /// The annotation with which the user lets a rolling update replace the master. Its value is the target
     /// revision, so a leftover approval does not apply to the next update.

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The conditions `MemoryAvailable` and `MaxMemoryFits`, and their Events. Pure.
+/// Builds the conditions `MemoryAvailable` and `MaxMemoryFits`, and their Events, from the master's memory usage. Pure.
 ///
-/// Both describe the master. Their messages quote neither its name nor `used_memory`, so that writes and failovers do
-/// not change them. Neither affects `Ready` or `Stalled`: the set matches its spec, and serves reads and deletions.
+/// The messages omit the master's name and `used_memory`, so they do not change with every write or failover. Full
+/// memory does not affect `Ready` or `Stalled`, because the replica set still matches its spec and serves reads and
+/// deletions.
 public final class MemoryReport {
     private static final long MIB = 1 << 20;
     private static final String LIMIT_FIELD = "spec.resources.limits.memory";
@@ -60,7 +61,8 @@ public final class MemoryReport {
         return view.servingMaster().filter(master -> master.memory().isFull()).isPresent() ? "; memory is full" : "";
     }
 
-    /// One Event for each condition that became false, or whose figures changed, between two stored statuses.
+    /// Returns an Event for each memory problem in the status `after` that is new, or whose message has changed
+    /// since `before`.
     public static List<Action.Emit> events(RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
         return Stream.of(Reason.MAX_MEMORY_CAPPED, Reason.MEMORY_FULL)
                 .flatMap(reason -> messages(after, reason)

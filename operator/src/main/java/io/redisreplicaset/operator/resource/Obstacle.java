@@ -9,10 +9,11 @@ import java.util.stream.Stream;
 ///
 /// @param failure the action and its error, such as `creating node cache-0: exceeded quota`
 public record Obstacle(Cause cause, String failure) {
-    /// Leaves room for the remedy in an Event or a condition, which hold 1,024 characters.
+    /// The maximum length of the error text. An Event or condition holds 1,024 characters, and the rest is needed
+    /// for advice on how to fix the error.
     static final int MAX_FAILURE_CHARS = 600;
 
-    /// The failure of a request that hangs.
+    /// The error text reported for an API request that hangs.
     public static final String NO_ANSWER = "no answer from the API server";
 
     /// The known causes of a failed operation, each with advice for the user. The first whose pattern occurs in the
@@ -74,12 +75,12 @@ public record Obstacle(Cause cause, String failure) {
             this.remedy = remedy;
         }
 
-        /// The reason of the condition `Obstructed`.
+        /// Returns the value for the `reason` field of the `Obstructed` status condition, such as `QuotaExceeded`.
         public String reason() {
             return reason;
         }
 
-        /// Whether a retry gets the same answer until a person changes something.
+        /// Whether the error needs user action, so that retrying alone will not fix it.
         public boolean isRefusal() {
             return isRefusal;
         }

@@ -19,7 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Converts the failover record to and from the resource's status, losslessly.
+/// Reads and writes the persistent failover state, such as the current master and the voting nodes, in the resource's
+/// status. The conversion is lossless.
 public final class StatusRecordCodec {
     private StatusRecordCodec() {}
 
@@ -33,8 +34,10 @@ public final class StatusRecordCodec {
         }
     }
 
-    /// @param version the resource version for the record's next compare-and-swap
-    /// @throws NewerStatus if the failover attempt has a kind or stage unknown to this release
+    /// Reads the persistent failover state from a status.
+    ///
+    /// @param version the resource version, which the next update must match
+    /// @throws NewerStatus if the failover in progress has a kind or stage unknown to this release
     public static SetRecord read(String version, RedisReplicaSetStatus status) {
         return new SetRecord(
                 version,
@@ -103,9 +106,9 @@ public final class StatusRecordCodec {
                 status.at());
     }
 
-    /// Replaces the failover record in a status, leaving the other fields unchanged.
+    /// Writes the persistent failover state into a status, leaving the other fields unchanged.
     ///
-    /// @param now becomes `masterSince` if the master has changed
+    /// @param now the new `masterSince` if the master has changed
     public static StatusBuilder write(RedisReplicaSetStatus status, SetRecord record, Instant now) {
         Optional<MasterRecord> master = record.master();
         String name = master.map(known -> known.node().name()).orElse(null);

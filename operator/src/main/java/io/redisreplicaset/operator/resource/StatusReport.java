@@ -18,14 +18,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the user-facing part of the status; [StatusRecordCodec] handles the failover record. No field changes while
-/// the set is idle, so an idle set causes no status writes.
+/// Builds the informational status fields, such as the phase and the node list. [StatusRecordCodec] writes the fields
+/// that failover depends on. No field changes while the replica set is idle, which avoids needless status writes.
 public final class StatusReport {
     private StatusReport() {}
 
+    /// Returns the status updated with the observed state.
+    ///
     /// @param status the stored status
-    /// @param generation the spec generation from which the view's intent was read
-    /// @param selector the label selector of the set's pods, as text
+    /// @param generation the `metadata.generation` of the spec that was reconciled
+    /// @param selector the label selector of the pods, as text
     public static RedisReplicaSetStatus of(
             RedisReplicaSetStatus status, ClusterView view, FailoverStep step, long generation, String selector) {
         List<ObservedNode> nodes = view.observed().nodes();
@@ -56,14 +58,14 @@ public final class StatusReport {
         return MemoryReport.describe(builder, view, generation).build();
     }
 
-    /// Returns the value for `status.durability`: the spec's mode until the first election. After that the failover
-    /// logic owns the field, so it is left unchanged.
+    /// Returns the value for `status.durability`. It is copied from the spec until the first master is chosen.
+    /// After that only the failover logic changes it.
     private static @Nullable Durability durability(RedisReplicaSetStatus status, ClusterView view) {
         return status.targetedEpoch() == 0 ? view.intent().durability() : status.durability();
     }
 
-    /// Describes each data node that is blocked in a long command or has stopped replicating, omitting what `text`
-    /// already says.
+    /// Returns a suffix for the message `text` that lists the data nodes which are blocked in a long command or
+    /// have stopped replicating. Leaves out anything that `text` already says.
     static String activities(ClusterView view, String text) {
         return view.wantedNodes().stream()
                 .flatMap(node ->
@@ -133,7 +135,7 @@ public final class StatusReport {
                 status.filter(view.busyNodes()::isStalled).isPresent());
     }
 
-    /// Describes the outcome for each name in the `fenced-nodes` annotation.
+    /// Describes, for each data node named in the `fenced-nodes` annotation, whether it has been taken out of service.
     private static String fencing(ClusterView view) {
         return view.intent().maintenance().fencedNodes().stream()
                 .sorted()

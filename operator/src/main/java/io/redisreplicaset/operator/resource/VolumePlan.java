@@ -44,9 +44,11 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
             return space.usedPercent() >= FILLING_PERCENT;
         }
 
-        /// Returns 1.5 times the file system size if it is nearly full, else 0. Using the PVC size instead would let a
-        /// stale report trigger a second expansion. A file system much larger than its PVC is shared, so
-        /// expanding would not help.
+        /// Returns the size to expand a nearly full volume to, or 0 if no expansion is needed.
+        ///
+        /// The result is 1.5 times the file system's size. Basing it on the PVC's size would expand twice if
+        /// the usage report is stale. A file system much larger than its PVC is shared, so expanding it would
+        /// not help.
         long neededBytes() {
             long total = space.totalBytes();
             boolean isShared = total > capacityBytes + capacityBytes / 10;
@@ -84,8 +86,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
                 .map(volume -> new Growth(volume.pvc(), size));
     }
 
-    /// Lowers the storage request of a PVC whose expansion is unfinished and no longer wanted. The request stays
-    /// above the current capacity, as Kubernetes requires.
+    /// Scales back a pending PVC expansion if the desired size has since been reduced. The new request stays above
+    /// the current capacity, as Kubernetes requires.
     private static Optional<Growth> lowered(Volume volume, long wanted) {
         long lowest = Math.max(wanted, volume.capacityBytes() + MIB);
         return volume.hasOwnRequest() && lowest < volume.requestedBytes()

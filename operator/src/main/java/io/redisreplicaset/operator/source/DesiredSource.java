@@ -7,31 +7,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The desired state of replication from an external source: `spec.source` and two annotations.
+/// The user's settings for importing data from an external Redis server: `spec.source` and two annotations.
 ///
-/// @param cutover the value of [#CUTOVER]
-/// @param replaceData the value of [#REPLACE_DATA]
+/// @param cutover the value of [#CUTOVER], which requests moving writes to this replica set
+/// @param replaceData the value of [#REPLACE_DATA], which allows overwriting existing data
 public record DesiredSource(Optional<Source> source, Optional<String> cutover, Optional<String> replaceData) {
-    /// The annotation that requests a cut-over: [#SAFE], [#UNFENCED], or [#FORCE] followed by `status.source.dataName`.
+    /// The annotation that ends an import by moving writes from the external Redis server to this replica set. Its
+    /// value is the mode: [#SAFE], [#UNFENCED], or [#FORCE] followed by `status.source.dataName`.
     public static final String CUTOVER = RedisReplicaSet.GROUP + "/cutover";
 
-    /// The annotation that lets a full sync from the source overwrite the set's data. Its value,
-    /// `status.source.dataName`, is unpredictable and valid once, so a manifest cannot carry the approval to the
-    /// wrong set.
+    /// The annotation that lets an import from an external Redis server overwrite existing data. Its value must
+    /// equal `status.source.dataName`, an unpredictable one-time ID. A copied manifest therefore cannot approve
+    /// overwriting other data.
     public static final String REPLACE_DATA = RedisReplicaSet.GROUP + "/replace-data";
 
-    /// A cut-over that pauses writes on the source, and then makes the source reject them permanently.
+    /// The lossless way to end an import: writes on the external Redis server are paused, and then blocked permanently.
     public static final String SAFE = "safe";
 
-    /// A cut-over after the user has stopped all writers: the set catches up and leaves the source unchanged.
+    /// Ends an import without blocking writes on the external Redis server, so the user must stop all writers
+    /// first. The replica set catches up and then becomes writable.
     public static final String UNFENCED = "unfenced";
 
-    /// A cut-over that makes the set writable with its current data, without catching up.
+    /// Ends an import immediately: the replica set becomes writable without catching up with the external Redis server.
     public static final String FORCE = "force:";
 
     public record Source(String address, SourceAccess access) {}
 
-    /// @param access resolves a source's credentials from its Secrets
+    /// Reads the import settings from the spec and annotations.
+    ///
+    /// @param access reads the external Redis server's credentials from its Secrets
     public static DesiredSource of(
             RedisReplicaSetSpec spec, Map<String, String> annotations, Function<SourceSpec, SourceAccess> access) {
         return new DesiredSource(

@@ -12,10 +12,13 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/// The external source's address and credentials, or the reason why the Secrets do not provide them.
+/// The address and credentials of the external Redis server to import from, or the reason why they could not be read
+/// from the Secrets.
 public sealed interface SourceAccess {
-    /// @param token changes whenever `text` may have changed, and reveals nothing about passwords
-    /// @param text the payload of `REPLICASET SOURCE … LINK`
+    /// The external Redis server's address and credentials, ready to send to the master.
+    ///
+    /// @param token a version ID that changes whenever they may have changed; it reveals nothing about passwords
+    /// @param text their encoding for the command `REPLICASET SOURCE … LINK`
     record Known(String token, String text) implements SourceAccess {
         @Override
         public String toString() {

@@ -8,9 +8,10 @@ import java.util.Optional;
 public sealed interface SourcePlan {
     record Idle() implements SourcePlan {}
 
-    /// Send `REPLICASET SOURCE setId epoch` with these arguments to the master.
+    /// Send the master a command that controls the import from an external Redis server: `REPLICASET SOURCE setId
+    /// epoch`, followed by `words`.
     ///
-    /// @param usesUp the annotation to remove once the master accepts the command
+    /// @param usesUp the request annotation to remove once the master accepts the command
     record Order(List<String> words, Optional<String> usesUp) implements SourcePlan {
         public Order {
             words = List.copyOf(words);
@@ -21,9 +22,9 @@ public sealed interface SourcePlan {
         }
     }
 
-    /// Send the source's address and credentials to the master, encrypted.
+    /// Send the external Redis server's address and credentials to the master, encrypted.
     record Link(SourceAccess.Known access) implements SourcePlan {}
 
-    /// Remove the annotation: its command has completed, or `event` explains why it cannot.
+    /// Remove a request annotation because the request has completed or failed. If it failed, `event` explains why.
     record Withdraw(String annotation, Optional<Action.Emit> event) implements SourcePlan {}
 }

@@ -10,10 +10,10 @@ import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides the next `REPLICASET SOURCE` command for the master. The master rechecks anything that could lose data,
-/// because this operator's view may be stale.
+/// Decides which `REPLICASET SOURCE` command to send the master next, to control an import from an external Redis
+/// server. The operator's view may be stale, so the master rechecks any command that could lose data.
 ///
-/// @param holdsData whether the master has keys or functions, or the set was in use before
+/// @param holdsData whether the master has keys or functions, or the replica set was in use before
 public record SourcePlanner(DesiredSource desired, SourceReport report, boolean holdsData) {
 
     public SourcePlan next() {
@@ -46,8 +46,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         return switch (report.stage()) {
             case NONE -> holdsData ? Optional.empty() : Optional.of(Order.of("BEGIN"));
             case CUT_OVER, YIELDED -> Optional.empty();
-            // Send the source's address and credentials (LINK) if the master lacks them. Skip this in a forced
-            // cut-over, which a rejected LINK would otherwise block.
+            // Send the external server's address and credentials if the master lacks them. Skip this if the user is
+            // forcing the import to end, because an error here would block that request.
             case AWAITING, FOLLOWING, TORN ->
                 desired.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
                         ? Optional.of(new SourcePlan.Link(access))
@@ -55,8 +55,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         };
     }
 
-    /// Handles an absent `spec.source`. A set with imported data stays read-only: the source may still take writes, and
-    /// two masters would diverge permanently.
+    /// Plans the next step when `spec.source` is not set. If it was removed during an import, the replica set stays
+    /// read-only. The external server may still accept writes, and two writable copies would diverge permanently.
     private Optional<SourcePlan> withoutSource() {
         return switch (report.stage()) {
             case NONE, YIELDED -> Optional.empty();
@@ -66,7 +66,7 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
         };
     }
 
-    /// Whether the master follows the source that the resource names, and not one that it named before.
+    /// Whether the master already has the current address and credentials of the external server in `spec.source`.
     private boolean isLinked() {
         return desired.source()
                 .filter(source -> source.access() instanceof SourceAccess.Known(String token, String _)
@@ -82,7 +82,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
 
     private SourcePlan cutOver(String how) {
         if (report.stage() == Stage.CUT_OVER) {
-            // Keep the annotation while a failover could undo the cut-over: the next master would need it again.
+            // Keep the request annotation until the end of the import would survive a failover. Before then, a new
+            // master might have to run the request again.
             return report.isSettled() ? new Withdraw(DesiredSource.CUTOVER, Optional.empty()) : new SourcePlan.Idle();
         }
         if (report.stage() == Stage.NONE) {
@@ -100,8 +101,8 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
                     + " makes it writable");
         }
         if (!report.cutoverKind().isEmpty() && !report.cutoverKind().equals(how)) {
-            // The requested kind of cut-over changed. Restart or cancel the attempt, so it is not mistaken for the new
-            // kind.
+            // The user changed the mode for ending the import, for example from `unfenced` to `safe`. Restart or cancel
+            // the running operation, so that its result is not taken for that of the new mode.
             return isLinked() ? Order.of("CUTOVER", how) : Order.of("CUTOVER", "cancel");
         }
         return switch (report.cutover()) {

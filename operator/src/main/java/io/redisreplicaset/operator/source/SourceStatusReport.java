@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Reports the state of replication from an external source: `status.source`, the `SourceLinked` condition, and Events.
 public record SourceStatusReport(SourceState state, String message, OptionalLong lagSeconds, String dataName) {
 
-    /// Builds the report from the master's status. Returns empty if the set has no source and no import state.
+    /// Builds the import status from the master's report. Returns empty if `spec.source` is unset and the master
+    /// reports no import.
     ///
     /// @param refusal the master's error for the last command; empty if it succeeded
     public static Optional<SourceStatusReport> of(
@@ -36,13 +37,13 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         };
     }
 
-    /// Whether the set has held its own data. This stays true while it is temporarily empty, like a drained queue or a
-    /// cache that has lost all its pods.
+    /// Whether the previous status shows that the replica set held data of its own. This stays true even if it is
+    /// empty right now, like a drained queue or a cache that lost all its pods.
     public static boolean wasInUse(@Nullable SourceStatus before) {
         return before != null && (before.state() == SourceState.HOLDS_DATA || before.state() == SourceState.CUT_OVER);
     }
 
-    /// Builds the report while no master responds. Returns empty if the previous report is still valid.
+    /// Builds the import status for when no master responds. Returns empty if the previous status should be kept.
     public static Optional<SourceStatusReport> withoutMaster(DesiredSource desired, @Nullable SourceStatus before) {
         SourceState last = before == null ? null : before.state();
         boolean restsOnLink = last == null

@@ -28,13 +28,14 @@ public final class BackupGauges {
         gauges.computeIfAbsent(
                 set,
                 _ -> List.of(
-                        // rrs_operator_set_backup_last_success_timestamp_seconds{namespace,set}
+                        // Exported to Prometheus as
+                        // rrs_operator_set_backup_last_success_timestamp_seconds{namespace,set}.
                         gauge(
                                 set,
                                 "last.success",
                                 "Start time of the last successful backup; 0 for none.",
                                 Figures::lastGoodSeconds),
-                        // rrs_operator_set_backup_overdue_timestamp_seconds{namespace,set}
+                        // Exported to Prometheus as rrs_operator_set_backup_overdue_timestamp_seconds{namespace,set}.
                         gauge(
                                 set,
                                 "overdue",

@@ -48,12 +48,12 @@ public final class OperatorMetrics {
             int busyNodes,
             int stalledNodes) {}
 
-    /// The outcome of an attempt to change the epoch.
+    /// The result and duration of one election, such as a failover, for metrics.
     ///
-    /// @param kind bootstrap, failover, switchover or voters
-    /// @param outcome completed or aborted
-    /// @param detect from the old master's last response until it was declared dead; negative if unknown
-    /// @param total from that response until the new master took over; negative if unknown
+    /// @param kind `bootstrap`, `failover`, `switchover`, or `voters` for a change of the voting nodes
+    /// @param outcome `completed` or `aborted`
+    /// @param detect the time from the old master's last response until it was declared dead; negative if unknown
+    /// @param total the time from that response until the new master took over; negative if unknown
     public record FailoverFigures(String kind, String outcome, Duration detect, Duration total) {}
 
     private final MeterRegistry registry;
@@ -69,13 +69,13 @@ public final class OperatorMetrics {
         this.registry = registry;
         this.backups = new BackupGauges(registry);
         for (Phase phase : Phase.values()) {
-            // rrs_operator_sets{phase}
+            // Exported to Prometheus as rrs_operator_sets{phase}.
             Gauge.builder("rrs.operator.sets", sets, known -> count(known, phase))
                     .description("Managed sets, by phase.")
                     .tag("phase", phase.word())
                     .register(registry);
         }
-        // rrs_operator_leader
+        // Exported to Prometheus as rrs_operator_leader.
         Gauge.builder("rrs.operator.leader", leads, AtomicInteger::get)
                 .description("1 while this process leads, 0 while it waits for the lease.")
                 .register(registry);
@@ -106,7 +106,8 @@ public final class OperatorMetrics {
         gauges.computeIfAbsent(set, this::gaugesOf);
     }
 
-    /// rrs_operator_set_certificate_expiry_timestamp_seconds{namespace,set}, which only sets with a certificate have.
+    /// Updates the gauge rrs_operator_set_certificate_expiry_timestamp_seconds{namespace,set}, or removes it if the
+    /// replica set has no certificate.
     public void certificateExpiry(SetReference set, Optional<Instant> end) {
         if (end.isEmpty()) {
             Optional.ofNullable(certificateGauges.remove(set)).ifPresent(registry::remove);
@@ -140,53 +141,53 @@ public final class OperatorMetrics {
 
     private List<Gauge> gaugesOf(SetReference set) {
         return List.of(
-                // rrs_operator_set_epoch{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_epoch{namespace,set}.
                 gauge(set, "epoch", "Highest epoch that was reserved.", SetFigures::epoch),
-                // rrs_operator_set_nodes_wanted{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_nodes_wanted{namespace,set}.
                 gauge(set, "nodes.wanted", "Desired number of data nodes.", SetFigures::wantedNodes),
-                // rrs_operator_set_nodes_ready{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_nodes_ready{namespace,set}.
                 gauge(set, "nodes.ready", "Nodes that are ready.", SetFigures::readyNodes),
-                // rrs_operator_set_nodes_busy{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_nodes_busy{namespace,set}.
                 gauge(
                         set,
                         "nodes.busy",
                         "Data nodes in one command for the detection timeout or longer.",
                         SetFigures::busyNodes),
-                // rrs_operator_set_nodes_stalled{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_nodes_stalled{namespace,set}.
                 gauge(
                         set,
                         "nodes.stalled",
                         "Replicas that answer but do not apply the stream.",
                         SetFigures::stalledNodes),
-                // rrs_operator_set_master_available{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_master_available{namespace,set}.
                 gauge(set, "master.available", "1 while a master accepts writes.", known -> known.hasMaster() ? 1 : 0),
-                // rrs_operator_set_quorum_met{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_quorum_met{namespace,set}.
                 gauge(
                         set,
                         "quorum.met",
                         "1 while enough voters answer to elect a master.",
                         known -> known.quorumIsMet() ? 1 : 0),
-                // rrs_operator_set_voters_concentrated{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_voters_concentrated{namespace,set}.
                 gauge(
                         set,
                         "voters.concentrated",
                         "1 while one Kubernetes node or zone holds enough voters to block the set.",
                         known -> known.votersAreConcentrated() ? 1 : 0),
-                // rrs_operator_set_master_changes{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_master_changes{namespace,set}.
                 gauge(
                         set,
                         "master.changes",
                         "Failovers and switchovers since the set was created.",
                         SetFigures::masterChanges),
-                // rrs_operator_set_blocked{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_blocked{namespace,set}.
                 gauge(set, "blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED)),
-                // rrs_operator_set_hibernated{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_hibernated{namespace,set}.
                 gauge(
                         set,
                         "hibernated",
                         "1 while the set is hibernating or hibernated.",
                         isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
-                // rrs_operator_set_unattended{namespace,set}
+                // Exported to Prometheus as rrs_operator_set_unattended{namespace,set}.
                 gauge(
                         set,
                         "unattended",
@@ -210,8 +211,9 @@ public final class OperatorMetrics {
                 .register(registry);
     }
 
-    /// rrs_operator_failovers_total{kind,outcome}, and for completed ones rrs_operator_failover_duration_seconds and
-    /// rrs_operator_failover_detection_seconds, both by kind.
+    /// Counts a finished failover or other election in rrs_operator_failovers_total{kind,outcome}. If it succeeded,
+    /// also records rrs_operator_failover_duration_seconds and rrs_operator_failover_detection_seconds, both by
+    /// kind.
     public void attemptEnded(FailoverFigures figures) {
         attempts(figures.kind(), figures.outcome()).increment();
         if (figures.total().isPositive()) {
@@ -239,7 +241,8 @@ public final class OperatorMetrics {
                 .register(registry);
     }
 
-    /// rrs_operator_failover_stage_duration_seconds{kind,stage}, for completed attempts only.
+    /// Records the stage durations of a completed failover or switchover in
+    /// rrs_operator_failover_stage_duration_seconds{kind,stage}.
     public void timed(FailoverTimeline timeline) {
         if (timeline.isCompleted()) {
             timeline.spans()
@@ -255,7 +258,7 @@ public final class OperatorMetrics {
                 STAGE_BUCKETS);
     }
 
-    /// rrs_operator_reconcile_duration_seconds{outcome}
+    /// Records the duration of one reconcile in rrs_operator_reconcile_duration_seconds{outcome}.
     ///
     /// @param outcome a low-cardinality label value
     public void reconciled(String outcome, Duration took) {
@@ -267,7 +270,7 @@ public final class OperatorMetrics {
                 .record(took);
     }
 
-    /// rrs_operator_node_probe_duration_seconds{outcome}
+    /// Records the latency of a status request to a data node in rrs_operator_node_probe_duration_seconds{outcome}.
     public void probed(boolean answered, Duration took) {
         probes.computeIfAbsent(answered, this::probe).record(took);
     }
@@ -291,7 +294,7 @@ public final class OperatorMetrics {
                 .increment();
     }
 
-    /// rrs_operator_events_total{reason}
+    /// Counts an emitted Event in rrs_operator_events_total{reason}.
     void eventEmitted(Reason reason) {
         events(reason).increment();
     }
@@ -303,7 +306,7 @@ public final class OperatorMetrics {
                 .register(registry);
     }
 
-    /// rrs_operator_events_dropped_total{why}
+    /// Counts an Event that was not written to the API server in rrs_operator_events_dropped_total{why}.
     void eventDropped(String why) {
         Counter.builder("rrs.operator.events.dropped")
                 .description("Events that were logged but not written to the API server.")

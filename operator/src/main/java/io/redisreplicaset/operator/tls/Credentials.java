@@ -58,8 +58,9 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
                 TlsSecret.TRUSTED, Pem.of(trusted()));
     }
 
-    /// Adds the leaf to the trust store, so that Java accepts it even after expiry and failover never depends on a
-    /// renewal. This is safe because a peer that presents it holds the set's own key.
+    /// Returns the certificates to trust: the CAs and the data nodes' own certificate. Java accepts a directly
+    /// trusted certificate even after it expires, so a missed renewal cannot break failover. This is safe because
+    /// only a peer with this replica set's private key can present it.
     private List<X509Certificate> trusted() {
         return Stream.concat(authorities.stream(), Stream.of(leaf())).distinct().toList();
     }
@@ -72,8 +73,8 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
         return new Credentials(chain, key, others);
     }
 
-    /// Returns the trusted CA at the root of the chain, using the data nodes' path validation rules (RFC 5280 section
-    /// 6).
+    /// Validates the certificate chain as the data nodes do (RFC 5280 section 6). Returns the trusted CA at its
+    /// root, or empty if the chain is invalid.
     Optional<X509Certificate> anchor(Instant at) {
         Set<TrustAnchor> anchors = authorities.stream()
                 .filter(authority -> end(authority).isAfter(at))

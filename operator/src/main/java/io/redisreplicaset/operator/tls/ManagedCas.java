@@ -16,14 +16,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The operator-managed CAs of one replica set, and the renewal schedule for CAs and certificates.
+/// The CAs that the operator generates for one replica set, and their renewal schedule.
 ///
 /// ```
 /// year   0                                   9       9½      10
 /// CA 1   ├── signs ──────────────────────────────────┤ trusted ┤
 /// CA 2                                       ├ trusted ┼── signs ──────►
 /// ```
-/// Applications thus have six months to load the new `ca.crt`. A certificate lasts 90 days and is renewed after 60.
+/// A new CA is trusted for six months before it signs anything, so applications have time to load the new `ca.crt`. A
+/// server certificate lasts 90 days and is renewed after 60.
 public final class ManagedCas {
     public static final ManagedCas NONE = new ManagedCas(List.of());
 
@@ -36,7 +37,7 @@ public final class ManagedCas {
     private static final List<String> SLOTS = List.of("ca", "next");
     private static final int DNS_NAME = 2;
 
-    /// Oldest first; at most two, the current CA and the next.
+    /// The current CA, followed by its successor if one has been created.
     private final List<CertificateAuthority> authorities;
 
     private ManagedCas(List<CertificateAuthority> authorities) {
@@ -83,8 +84,8 @@ public final class ManagedCas {
         return new ManagedCas(next);
     }
 
-    /// Returns the data nodes' desired credentials, keeping the current certificate unless it needs reissuing. Call on
-    /// the result of [#at].
+    /// Returns the certificate, key and CAs that the data nodes should use. Issues a new certificate only if the
+    /// current one needs replacing. Call this on the result of [#at], so that the CAs are up to date.
     ///
     /// @param further additional CAs to trust
     public Credentials credentials(
@@ -104,8 +105,8 @@ public final class ManagedCas {
                         .toList());
     }
 
-    /// Chooses the signing CA. If the new CA was created late, it takes over early, so that no certificate outlives its
-    /// CA.
+    /// Chooses the CA that signs new certificates. The newer CA takes over once clients have had time to trust it,
+    /// or earlier if a new certificate would outlive the older CA.
     private CertificateAuthority signer(Instant now) {
         CertificateAuthority older = authorities.getFirst();
         CertificateAuthority newer = authorities.getLast();

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Encodes and parses certificates and keys as PEM (RFC 7468).
 public final class Pem {
-    /// The limit per PEM file, because data nodes list every trusted CA in every status reply.
+    /// The maximum number of certificates in one PEM file. It is small because data nodes list every trusted CA in
+    /// every status reply.
     static final int MAX_CERTIFICATES = 16;
 
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});

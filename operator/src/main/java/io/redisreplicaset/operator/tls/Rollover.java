@@ -18,23 +18,27 @@ import java.util.stream.Stream;
 /// ```
 /// add the new CA ──► all nodes trust it ──► new certificate ──► all nodes present it ──► remove the old CAs
 /// ```
-/// A certificate from the same CA needs one step. The rotation waits for unresponsive nodes, which may have older
-/// files.
+/// If the CA is unchanged, the new certificate is deployed in one step. The rotation waits for unresponsive nodes,
+/// because they may still use the old certificates.
 ///
-/// @param given the credentials in the data nodes' Secret
-/// @param nodes the certificates reported by each TLS data node that may be running; empty if it does not respond
+/// @param given the certificates currently in the data nodes' Secret
+/// @param nodes the certificates that each TLS data node reports, by node name; empty for a node that may be running
+///     but does not respond
 public record Rollover(
         Credentials given, Credentials wanted, Map<String, Optional<NodeStatus.Certificates>> nodes, Instant now) {
 
-    /// When the old certificate expires within this time, the new one is deployed even if some node does not trust
-    /// its CA yet. Otherwise the expiry would break the links of all nodes.
+    /// Once the old certificate is this close to expiry, the new one is deployed without waiting for every node to
+    /// trust its CA. Letting the old one expire would break the connections of all nodes.
     static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    /// The maximum number of trusted CAs during a rotation: those of the user's two TLS Secrets, plus as many old ones.
+    /// The maximum number of trusted CAs during a rotation. The user can supply CAs in two Secrets, and both the
+    /// old and new CAs of each are trusted, hence the factor 4.
     private static final int MAX_AUTHORITIES = 4 * Pem.MAX_CERTIFICATES;
 
     public sealed interface Step {
-        /// @param what the Event message
+        /// Write the certificates `next` to the Secret that the data nodes mount.
+        ///
+        /// @param what the message of the Event that reports this step
         record Deploy(Credentials next, String what) implements Step {}
 
         record Wait(String why) implements Step {}
@@ -60,8 +64,8 @@ public record Rollover(
             return waitFor(node -> node.own().equals(leaf), "present the new certificate")
                     .orElse(new Step.Deploy(wanted, "The nodes no longer trust a former CA"));
         }
-        // Finally, wait for the reachable data nodes to load the new certificates. Nodes that are down are ignored,
-        // because no later step depends on them.
+        // The Secret is now up to date. Wait for the reachable data nodes to load it. This is the last step, so there
+        // is no need to wait for nodes that are down.
         Set<String> authorities = fingerprints(given.authorities());
         return new Rollover(given, wanted, answering(), now)
                 .waitFor(
@@ -71,7 +75,8 @@ public record Rollover(
     }
 
     private Step replaceCertificate() {
-        // Keep trusting an expired leaf directly: data nodes present it until their kubelet delivers the new one.
+        // If the old certificate has expired, keep it in the trust store. Data nodes still present it until their
+        // kubelet delivers the new one.
         Stream<X509Certificate> ended = given.isValid(now) ? Stream.empty() : Stream.of(given.leaf());
         Step give = new Step.Deploy(
                 wanted.trusting(

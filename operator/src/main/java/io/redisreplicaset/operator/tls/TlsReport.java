@@ -19,10 +19,12 @@ public record TlsReport(boolean isReady, String reason, String message, Optional
     /// a renewal has failed.
     private static final int EXPIRY_WARNING_DIVISOR = 6;
 
+    /// Builds the report for the `TlsReady` condition.
+    ///
     /// @param refusal why the desired certificate is unavailable or invalid
-    /// @param given the credentials in the data nodes' Secret
-    /// @param waiting why a renewal is waiting
-    /// @param present the TLS setups of the existing pods
+    /// @param given the certificates currently in the data nodes' Secret
+    /// @param waiting what a certificate renewal is waiting for, if anything
+    /// @param present the TLS settings of the existing pods
     public static TlsReport of(
             Optional<String> refusal,
             Optional<Credentials> given,

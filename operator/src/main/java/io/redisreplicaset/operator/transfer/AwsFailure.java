@@ -34,7 +34,8 @@ final class AwsFailure {
         return PlainReason.of(innermost);
     }
 
-    /// Status, code and message only: the rest of the body can repeat the request, with its session token.
+    /// Formats an AWS error as its HTTP status, code and message. The rest of the response is left out, because it
+    /// may echo the request's session token.
     private static String response(AwsServiceException refused) {
         Optional<AwsErrorDetails> details = Optional.ofNullable(refused.awsErrorDetails());
         return (refused.statusCode() + " "

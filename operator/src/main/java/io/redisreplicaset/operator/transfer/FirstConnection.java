@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Retries the first connection of a pod. A network policy or a mesh sidecar can take seconds to admit a new pod, and
-/// another attempt of the backup would be a new pod again.
+/// Retries a new pod's first connection, because a network policy or mesh sidecar can take seconds to let its traffic
+/// through. Retrying the whole backup would not help: that starts another new pod with the same delay.
 ///
 /// @param nanoTime a monotonic clock
 record FirstConnection(LongSupplier nanoTime, Pause pause) {

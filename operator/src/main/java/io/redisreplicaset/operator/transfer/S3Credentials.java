@@ -40,7 +40,8 @@ final class S3Credentials {
                 .orElseThrow(() -> new IOException("the Secret of s3.secretName is missing, or has no " + key));
     }
 
-    /// EKS injects the variables of IRSA or of Pod Identity. Both providers renew credentials before they expire.
+    /// Returns credentials for the pod's IAM role. Uses IRSA or EKS Pod Identity, depending on which environment
+    /// variables EKS has injected. Both renew the credentials before they expire.
     private static AwsCredentialsProvider podIdentity(AwsClients clients, Optional<URI> stsEndpoint)
             throws IOException {
         if (isSet(SdkSystemSetting.AWS_ROLE_ARN) && isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {

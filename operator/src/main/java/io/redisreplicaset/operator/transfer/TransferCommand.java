@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/// `rrs transfer`. The last line that each command prints is its result, or why it failed.
+/// The `rrs transfer` command, which saves, restores and removes backups. Each subcommand prints its result or error as
+/// its last line.
 @Command(
         name = "transfer",
         description = "Saves, restores and removes backups. The operator runs it in Jobs and init " + "containers.",
@@ -112,7 +113,8 @@ public final class TransferCommand {
                 try {
                     archive.remove(earlier);
                 } catch (IOException refused) {
-                    // Credentials without delete permission are good practice, and must not fail the backup.
+                    // Only log the failed cleanup and continue with the backup. The credentials may deliberately lack
+                    // delete permission.
                     spec.commandLine()
                             .getOut()
                             .println("Cannot remove the files of an earlier attempt: " + PlainReason.of(refused));

@@ -9,19 +9,20 @@ public sealed interface BlockReason {
     /// Releases the resources held while blocked. Call exactly once, when the client unblocks.
     void release();
 
-    /// The condition that a postponed request waits for.
+    /// What must happen before a delayed request may run, such as the end of a CLIENT PAUSE.
     enum Until {
         END_OF_ITERATION,
         END_OF_PAUSE,
-        /// The request waits until eviction, defragmentation or a running snapshot has freed enough memory.
+        /// The request waits for free memory. Eviction, defragmentation or a running snapshot may release some.
         MEMORY_IS_FREE,
-        /// The request waits until earlier replies, which take too much memory, have been sent.
+        /// Unsent replies are using too much memory, so the request waits until they have been sent.
         REPLIES_HAVE_LEFT
     }
 
-    /// The client's request has not run yet, and is held back until the condition `until` is met.
+    /// The client's request has not run yet. It is delayed until a condition is met, such as the end of a CLIENT
+    /// PAUSE.
     ///
-    /// @param request the copy returned by [QueryBufferBudget#keep]
+    /// @param request a copy of the request, made by [QueryBufferBudget#keep]
     record Postponed(Request request, QueryBufferBudget budget, Until until) implements BlockReason {
         @Override
         public void release() {
@@ -29,12 +30,12 @@ public sealed interface BlockReason {
         }
     }
 
-    /// A command blocked on keys. It is retried whenever one of them changes, and keeps its queue position until
-    /// served.
+    /// The client is blocked in a command such as BLPOP. The command is retried whenever one of its keys changes.
+    /// The client keeps its place among the waiting clients until it is served.
     ///
-    /// @param request the copy returned by [QueryBufferBudget#keep]
-    /// @param deadlineNanos on the monotonic clock; `Long.MAX_VALUE` for none
-    /// @param needsKeys whether it is also retried when one of the keys is deleted
+    /// @param request a copy of the request, made by [QueryBufferBudget#keep]
+    /// @param deadlineNanos the deadline on the monotonic clock; `Long.MAX_VALUE` for none
+    /// @param needsKeys whether deleting one of the keys also triggers a retry
     record ForKeys(
             Request request,
             QueryBufferBudget budget,
@@ -61,8 +62,8 @@ public sealed interface BlockReason {
         public void release() {}
     }
 
-    /// Counts the acknowledgements that a WAIT or WAITAOF needs. Of several waits that need the same
-    /// acknowledgements, the one with the lowest replication offset is satisfied first.
+    /// Counts the acknowledgements for one blocked WAIT or WAITAOF. Waits with the same requirements (replica count
+    /// and fsync) complete in the order of their replication offsets.
     interface AckCount extends DeferredReply {
         Demand demand();
 
@@ -73,12 +74,14 @@ public sealed interface BlockReason {
         boolean lacksReplicas();
     }
 
-    /// @param replicas the number of replicas that must have the write
-    /// @param isFsyncedThere whether those replicas must have fsynced it
-    /// @param isFsyncedHere whether this node must have fsynced it
+    /// What a WAIT or WAITAOF waits for.
+    ///
+    /// @param replicas the number of replicas that must have the client's last write
+    /// @param isFsyncedThere whether those replicas must have fsynced the write
+    /// @param isFsyncedHere whether this node must have fsynced the write
     record Demand(long replicas, boolean isFsyncedThere, boolean isFsyncedHere) {}
 
-    /// Blocked until a change to the node's durable state is on disk, or the write has failed.
+    /// The client is blocked until a disk operation, such as saving this node's state, has finished or failed.
     record ForDisk(DeferredReply answer) implements BlockReason {
         @Override
         public void release() {}
@@ -92,10 +95,10 @@ public sealed interface BlockReason {
         void write(RespWriter reply);
     }
 
-    /// MIGRATE: blocked until the target has replied for all keys or the transfer fails. The request then runs again to
-    /// delete the keys that the target accepted.
+    /// The client is blocked in MIGRATE until the target server has replied for all keys, or the transfer fails.
+    /// The command then resumes and deletes the keys that the target accepted.
     ///
-    /// @param request the copy returned by [QueryBufferBudget#keep]
+    /// @param request a copy of the request, made by [QueryBufferBudget#keep]
     record ForTransfer(Request request, QueryBufferBudget budget, KeyMigration transfer) implements BlockReason {
         @Override
         public void release() {

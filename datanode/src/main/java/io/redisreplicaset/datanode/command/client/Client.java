@@ -18,7 +18,7 @@ public final class Client {
         NORMAL,
         /// Another node that replicates from this one.
         REPLICA,
-        /// The replication link to this node's upstream; its requests are the replication stream.
+        /// The connection on which this replica receives the replication stream, from the master or another replica.
         UPSTREAM
     }
 
@@ -67,8 +67,8 @@ public final class Client {
     private long heldBytes;
     private long countedBytes;
 
-    /// The reply buffer while this client's request runs; otherwise null. Push messages are written to it, so that
-    /// they stay in order with the replies.
+    /// The reply buffer of the request that this client is running; null between requests. Push messages go into
+    /// the same buffer, so that they stay in order with the replies.
     private @Nullable RespWriter running;
 
     private PushSink outlet = (client, bytes, offset, length) -> client.connection.send(bytes, offset, length);
@@ -76,7 +76,7 @@ public final class Client {
     private boolean hasAnnouncementAmongReplies;
     private Consumer<Client> overflowCloser = client -> client.connection.close();
 
-    /// Receives push messages for a client that has no request running.
+    /// Delivers push messages, such as Pub/Sub messages, that arrive while the client is not running a command.
     @FunctionalInterface
     public interface PushSink {
         void deliver(Client client, byte[] bytes, int offset, int length);
@@ -106,15 +106,16 @@ public final class Client {
         return isOnSidePort;
     }
 
-    /// Whether this is an application client on the data port, as opposed to a replication, internal or Sentinel
-    /// connection. Application connections end when the node changes role.
+    /// Whether this is an application's connection. Replication, internal and Sentinel connections are not.
+    /// Application connections end when this node switches between master and replica.
     public boolean isOrdinary() {
         return kind == Kind.NORMAL && !isControl() && !isOnSidePort;
     }
 
-    /// Closes the connection on another client's request, such as CLIENT KILL. No further command runs, but replies
-    /// that wait for a quorum or the AOF are sent first. A subscriber is closed at once, because new messages could
-    /// keep it waiting forever.
+    /// Disconnects this client, for example for CLIENT KILL. It runs no more commands.
+    ///
+    /// Replies that still wait for replica acknowledgements or the AOF are sent before the connection closes. A
+    /// subscriber is closed at once, because new messages could delay the close forever.
     public void kill() {
         if (heldBytes() > 0 && !receivesPushes()) {
             closeAfterReply();
@@ -147,7 +148,7 @@ public final class Client {
         return name;
     }
 
-    /// Sets the client's name. Call only through [ClientRegistry], which charges names to the heap budget.
+    /// Sets the client's name. Only [ClientRegistry] may call this, because it tracks the memory that names use.
     void name(String value) {
         name = value;
     }
@@ -255,7 +256,8 @@ public final class Client {
         return tracking;
     }
 
-    /// Sets the CLIENT TRACKING state. Call only through `Invalidations`, which counts the tracking clients.
+    /// Sets the CLIENT TRACKING state. Only the `Invalidations` class may call this, because it keeps count of the
+    /// clients that have tracking on.
     public void tracking(@Nullable Tracking wanted) {
         tracking = wanted;
     }
@@ -269,7 +271,7 @@ public final class Client {
         return blockReason;
     }
 
-    /// Whether the client's next request is postponed until earlier replies have been sent.
+    /// Whether the client's next request must wait because unsent replies are using too much memory.
     public boolean waitsForReplies() {
         return blockReason instanceof BlockReason.Postponed postponed
                 && postponed.until() == BlockReason.Until.REPLIES_HAVE_LEFT;
@@ -329,12 +331,13 @@ public final class Client {
         return retried != null;
     }
 
-    /// The previous blocked state if the current request is a retry after blocking on keys; otherwise null.
+    /// While a blocked command such as BLPOP is being retried, returns its keys and deadline. Otherwise returns null.
     public BlockReason.@Nullable ForKeys retried() {
         return retried instanceof BlockReason.ForKeys wait ? wait : null;
     }
 
-    /// The finished transfer if the current request is a resumed MIGRATE; otherwise null.
+    /// While a MIGRATE resumes after waiting for the target server, returns the result of the transfer. Otherwise
+    /// returns null.
     public @Nullable KeyMigration transferred() {
         return retried instanceof BlockReason.ForTransfer wait ? wait.transfer() : null;
     }
@@ -379,7 +382,7 @@ public final class Client {
         isNoTouch = value;
     }
 
-    /// Whether the client has subscribed to status updates with REPLICASET WATCH.
+    /// Whether the client has subscribed to this node's status updates, as the operator does with REPLICASET WATCH.
     public boolean isStatusWatcher() {
         return isStatusWatcher;
     }
@@ -388,8 +391,8 @@ public final class Client {
         isStatusWatcher = value;
     }
 
-    /// Whether the client is logged in as an internal user (operator, peer data node or backup job). Such
-    /// connections stay open when this node changes role.
+    /// Whether this client is the operator, another data node or a backup job, logged in as a built-in user. These
+    /// connections stay open when this node switches between master and replica.
     public boolean isControl() {
         return user.internalUser() != null;
     }
@@ -402,7 +405,8 @@ public final class Client {
         lastInteractionMillis = nowMillis;
     }
 
-    /// Resets the idle time if the client has read some of its pending output since the last call.
+    /// Resets the client's idle time if its output buffer has shrunk since the last call. A client that is still
+    /// reading replies is not idle.
     public void noteUnreadBytes(long nowMillis) {
         long unreadBytes = connection.pendingBytes();
         if (unreadBytes < lastUnreadBytes) {
@@ -428,7 +432,7 @@ public final class Client {
         lastWriteOffset = offset;
     }
 
-    /// Bytes of replies that are kept back until a quorum has acked.
+    /// The size of this client's replies that are delayed until enough replicas have acknowledged the writes.
     public long heldBytes() {
         return heldBytes;
     }
@@ -452,15 +456,17 @@ public final class Client {
                 + heldBytes;
     }
 
-    /// The client's memory usage as last computed by `recount`; 0 for a replica, whose buffers are counted separately.
+    /// The client's memory usage in bytes, as of the last `recount` call. It is 0 for a replica's connection,
+    /// because replica buffers are counted separately.
     public long countedBytes() {
         return countedBytes;
     }
 
-    /// Recomputes the client's memory usage, excluding output that references large stored values.
+    /// Recomputes the client's memory usage. Large values in its output do not count, because they are sent
+    /// directly from the data set without a copy.
     ///
     /// @param isGone whether the connection is closed, which makes its usage 0
-    /// @return the change in bytes since the last recount
+    /// @return the change in bytes since the last call
     public long recount(boolean isGone) {
         long before = countedBytes;
         countedBytes = isGone || isReplica() ? 0 : Math.max(0, memoryBytes() - connection.sharedOutputBytes());
@@ -477,7 +483,8 @@ public final class Client {
         return subscriptions.count() > 0 || isMonitor || tracking != null;
     }
 
-    /// Redirects push messages into the reply buffer `writer` until [#stopped].
+    /// Marks the client as running a request. Until [#stopped] is called, its push messages go into the reply
+    /// buffer `writer`, in order with its replies.
     public void running(RespWriter writer) {
         running = writer;
     }
@@ -490,9 +497,9 @@ public final class Client {
         return running != null;
     }
 
-    /// Routes push messages through `wanted` instead of directly to the connection.
+    /// Sets the handler that delivers this client's push messages. By default they go straight to the connection.
     ///
-    /// @param closer disconnects a client whose reply buffer has no space for a push
+    /// @param closer disconnects the client if a push message does not fit its reply buffer
     public void deliversThrough(PushSink wanted, Consumer<Client> closer) {
         outlet = wanted;
         overflowCloser = closer;
@@ -502,8 +509,8 @@ public final class Client {
         announcementOutlet = wanted;
     }
 
-    /// Queues a Pub/Sub message, keyspace notification or invalidation for this client. These can reveal a write,
-    /// so they may be held back until a quorum has acknowledged it.
+    /// Queues a Pub/Sub message, keyspace notification or invalidation for this client. Such a message can reveal a
+    /// write, so it may be delayed until enough replicas have acknowledged that write.
     public void announce(byte[] bytes, int offset, int length) {
         if (running == null) {
             announcementOutlet.deliver(this, bytes, offset, length);
@@ -513,15 +520,16 @@ public final class Client {
         }
     }
 
-    /// Returns and clears a flag that is set when [#announce] writes a push message into this client's reply
-    /// buffer. Such a message can reveal a write, so the buffer may have to wait for the quorum.
+    /// Whether [#announce] has added a message, such as a keyspace notification, to this client's reply buffer
+    /// since the last call. If so, the buffer may have to wait until replicas acknowledge the write behind that
+    /// message.
     public boolean takeAnnouncementAmongReplies() {
         boolean has = hasAnnouncementAmongReplies;
         hasAnnouncementAmongReplies = false;
         return has;
     }
 
-    /// Queues a push message that can be sent without waiting for replicas to acknowledge any write.
+    /// Queues a push message, such as a SUBSCRIBE confirmation, that need not wait for replica acknowledgements.
     public void deliver(byte[] bytes, int offset, int length) {
         RespWriter writer = running;
         if (writer == null) {
@@ -531,8 +539,8 @@ public final class Client {
         try {
             writer.raw(bytes, offset, length);
         } catch (RespOverflowException _) {
-            // The reply buffer is full. The command that caused this push may be halfway through a write and must not
-            // fail, so disconnect the receiving client instead.
+            // The push message does not fit this client's reply buffer, so disconnect the client. Throwing would abort
+            // the command that sent the message, possibly halfway through a write.
             if (!isClosing) {
                 overflowCloser.accept(this);
             }

@@ -38,7 +38,8 @@ public final class ClientLine {
                 + " qbuf-free=" + connection.freeInputBytes()
                 + " argv-mem=" + (parsedBytes + argumentBytes)
                 + " multi-mem=" + (transaction == null ? 0 : transaction.argumentBytes())
-                // The per-client reply buffer fields are always 0, because all clients share one reply buffer.
+                // These CLIENT LIST fields describe Redis's per-client reply buffer. They are always 0, because here
+                // all clients share one buffer.
                 + " rbs=0 rbp=0 obl=0 oll=0"
                 + " omem=" + (connection.pendingBytes() + client.heldBytes())
                 + " tot-mem=" + (client.memoryBytes() + runningBytes + argumentBytes)

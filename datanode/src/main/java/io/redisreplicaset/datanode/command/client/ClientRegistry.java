@@ -37,7 +37,10 @@ public final class ClientRegistry {
         byId.remove(client.id());
     }
 
-    /// @throws ErrorReply if the name exceeds the heap budget, which also covers the library name and version
+    /// Sets a client's name.
+    ///
+    /// @throws ErrorReply if the name does not fit the heap budget that all clients share. Library names and
+    ///     versions count against that budget too
     public void name(Client client, String name) {
         recount(client, client.name(), name);
         client.name(name);

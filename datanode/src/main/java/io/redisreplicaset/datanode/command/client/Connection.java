@@ -9,18 +9,18 @@ public interface Connection {
     /// The number of bytes that a blocked client may pipeline before the server stops reading its socket.
     int MAX_BYTES_AHEAD = 1024 * 1024;
 
-    /// The most unexecuted input that a client may have while its connection is handed off to a new master.
+    /// The limit on buffered requests from a client while its connection is being moved to a new master, in bytes.
     int MAX_HANDOFF_BYTES = 32 * 1024 * 1024;
 
-    /// The size limit of a client's serialized session (including subscriptions and an open MULTI), which is sent
-    /// to the new master when the connection is handed off in a switchover.
+    /// The size limit of a client's serialized session, such as its subscriptions and open MULTI. In a planned
+    /// change of master, the session is sent to the new master so that the client can stay connected.
     int MAX_STATE_BYTES = 1024 * 1024;
 
-    /// Output that is prepared but may not be sent yet. Call either [#send] or [#discard], exactly once.
+    /// Output for a client that is held back for sending later. Call either [#send] or [#discard], exactly once.
     interface Outgoing {
         void send();
 
-        /// Returns the prepared output. Valid only before it is sent or discarded.
+        /// Returns the bytes that are waiting to be sent. Do not call this after sending or discarding them.
         byte[] bytes();
 
         default void discard() {}
@@ -28,13 +28,13 @@ public interface Connection {
 
     /// The reason why reading from a socket is paused (back-pressure).
     enum StopReason {
-        /// Too many replies of the client wait for a quorum.
+        /// Reading is paused because too many of the client's replies are waiting for replica acknowledgements.
         HELD_REPLIES,
-        /// The client's script is long-running, and other clients are served meanwhile.
+        /// Reading is paused because this client's script is still running while the server answers other clients.
         LONG_SCRIPT,
-        /// The client has pipelined too much input behind a blocked request.
+        /// Reading is paused because the client is blocked and has pipelined too many further requests.
         SENT_AHEAD,
-        /// The upstream has sent data that this replica cannot process yet.
+        /// Reading is paused because this replica cannot yet process the replication data that it has received.
         FULL_INBOX
     }
 
@@ -53,7 +53,7 @@ public interface Connection {
     /// Appends a copy of the bytes to the output, which is flushed at the end of the event-loop iteration.
     void send(byte[] bytes, int offset, int length);
 
-    /// Copies bytes that are to be sent later.
+    /// Copies output without sending it yet. The caller sends or discards it later through the returned object.
     default Outgoing prepare(byte[] bytes, int offset, int length) {
         byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
         return new Outgoing() {
@@ -69,20 +69,22 @@ public interface Connection {
         };
     }
 
-    /// Prepares replies that reference large values for sending later. A real socket does not copy those values.
+    /// Saves replies for sending later. This default implementation copies them in full. The implementation for
+    /// real sockets keeps references to large values instead.
     default Outgoing prepare(RespWriter replies) {
         byte[] copy = new byte[Math.toIntExact(replies.totalBytes())];
         replies.writeTo(ByteBuffer.wrap(copy)::put);
         return prepare(copy, 0, copy.length);
     }
 
-    /// Frees the input of a closed connection now, instead of when the event loop reports the close.
+    /// Frees a closed connection's query buffer at once, without waiting for the event loop to report the close.
     default void discardInput() {}
 
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();
 
-    /// The bytes of unsent output that are references to large off-heap values, and so use no output buffer memory.
+    /// How many bytes of the unsent output belong to large off-heap values. These values are not copied into the
+    /// output buffer, so they use none of its memory.
     default long sharedOutputBytes() {
         return 0;
     }
@@ -92,7 +94,7 @@ public interface Connection {
         return 0;
     }
 
-    /// The query buffer bytes that belong to complete arguments of an incomplete request.
+    /// For a request that has only partly arrived, the size in bytes of the arguments parsed so far.
     default int parsedInputBytes() {
         return 0;
     }
@@ -111,26 +113,29 @@ public interface Connection {
     /// Adds or removes a reason to pause reading from the socket. Reading resumes when no reason remains.
     void readMore(boolean wanted, StopReason why);
 
-    /// Marks this connection as coming from another data node that proxies a client. If that node half-closes the
-    /// socket, the requests received so far still get replies, so that its client learns the outcome of every
-    /// write.
+    /// Marks this connection as one on which another data node forwards a client's requests.
+    ///
+    /// If that node half-closes the socket, this node still answers the requests that it has received. That way the
+    /// client learns the outcome of every write.
     default void markProxied() {}
 
-    /// Restores the serialized session of a client that another, trusted data node proxies to this one. Takes
-    /// effect after the replies to the current batch of requests. In a switchover, the client is handed back to
-    /// that node.
+    /// Takes over a client whose requests another, trusted data node forwards to this one. `state` is the client's
+    /// serialized session. It is restored after the current batch of requests has been answered.
+    ///
+    /// In a later planned change of master, this node returns the session to the forwarding node.
     default void acceptHandoff(byte[] state) {}
 
-    /// Whether the client used an endpoint that always leads to the current master, rather than this data node's own.
+    /// Whether the client connected to an address that always leads to the current master. False if it connected to
+    /// this specific data node's address.
     default boolean asksForMaster() {
         return false;
     }
 
-    /// Hands the connection off to the next master, if the client connected to the master and not to this specific
-    /// node.
+    /// Moves this client to the new master without disconnecting it. `state` is its serialized session. A client
+    /// that connected to this node's own address, instead of the master address, is not moved.
     ///
-    /// @param waitingRequest is forwarded first, followed by all later input
-    /// @return whether the handoff has started, in which case this node no longer has the client
+    /// @param waitingRequest the client's pending request, which is forwarded before any later input
+    /// @return true if the move has started, so that this node no longer runs the client's commands
     default boolean handOff(byte[] state, ByteBuffer waitingRequest) {
         return false;
     }

@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import org.jspecify.annotations.Nullable;
 
-/// A request's flags in the context of a transaction: in MULTI most requests are only queued, and EXEC inherits the
-/// flags of the queued commands.
+/// The command flags that apply to a request, taking MULTI into account. Inside MULTI most requests are only queued.
+/// EXEC takes on the flags of the queued commands, so it counts as a write if any of them does.
 ///
 /// @param transaction the client's open transaction, or null
 public record EffectiveFlags(CommandSpec spec, @Nullable Transaction transaction) {

@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.command.client;
 
 import java.util.Arrays;
 
-/// Bytes that can be the key of a Java map: a channel, a watched key. The array is not copied and not to be changed.
+/// Wraps a byte array, such as a key or channel name, for use as a Java map key. The array is not copied, so callers
+/// must not modify it.
 public final class KeyBytes implements Comparable<KeyBytes> {
     private final byte[] bytes;
     private final int hash;

@@ -7,12 +7,12 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The state of one MIGRATE: the requests for the target server, its replies so far, and whether the keys were modified
-/// locally meanwhile. Main thread only.
+/// The state of one MIGRATE. It holds the RESTORE requests and the target server's replies, and detects local changes
+/// to the keys during the transfer. Main thread only.
 ///
 /// ```
 ///   in progress --> all keys have replies --.
-///       |---------> rejected entirely ------|--> over --> ended
+///       |---------> rejected entirely ------|--> over (result known) --> ended (resources freed)
 ///       '---------> I/O failure ------------'
 /// ```
 public final class KeyMigration {
@@ -33,7 +33,7 @@ public final class KeyMigration {
         READING
     }
 
-    /// A migrating key, as it was when its RESTORE request was built.
+    /// One key that MIGRATE sends: its RESTORE request, and its expiry time when that request was built.
     private static final class MigratingKey {
         final int keyIndex;
         final long expireAtMillis;
@@ -106,7 +106,7 @@ public final class KeyMigration {
         answers++;
     }
 
-    /// Records that the target rejected the transfer before any key was sent.
+    /// Records that the target server rejected the whole MIGRATE before any key was sent.
     public void refused(String error) {
         refusal = error;
         isRejectedEntirely = true;
@@ -125,7 +125,7 @@ public final class KeyMigration {
         return failure != null || isRejectedEntirely || answers == keys.size();
     }
 
-    /// Whether the client no longer waits for this transfer, so that it can be abandoned.
+    /// Whether the client has stopped waiting for this MIGRATE. If so, the transfer can be abandoned.
     public boolean hasEnded() {
         return hasEnded;
     }
@@ -160,12 +160,12 @@ public final class KeyMigration {
         return end != StoredKey.NO_EXPIRY && nowMillis > end;
     }
 
-    /// Stops watching the keys, because MIGRATE itself makes all further changes to them.
+    /// Stops watching the keys for changes, so that MIGRATE's own deletions do not count as concurrent writes.
     public void stopWatching() {
         watches.unwatchAll(watched);
     }
 
-    /// Releases the transfer's watches and heap budget.
+    /// Ends the MIGRATE: stops watching its keys, and releases the memory reserved for its RESTORE requests.
     public void end() {
         if (!hasEnded) {
             hasEnded = true;

@@ -16,24 +16,27 @@ public final class QueryBufferBudget {
     private static final int SMALL_PART = 8;
     private static final int LOGIN_BYTES = 512;
 
-    /// This many characters of a client name are not charged, so that a typical name is never rejected.
+    /// The first 64 characters of a client name do not count against the memory limit, so that a typical name is
+    /// never rejected.
     private static final int FREE_NAME_CHARACTERS = 64;
 
-    /// Usage may grow by this many bytes before the actual free heap is checked again.
+    /// The JVM's free heap is checked again each time the clients' buffers have grown by this many bytes.
     private static final int HEAP_CHECK_INTERVAL_BYTES = 1 << 20;
 
     private final long maxBytes;
     private final LongPredicate heapHas;
     private long takenBytes;
 
-    /// The usage up to which the heap is known to suffice: the lowest usage since the free heap was last checked.
+    /// The clients' lowest memory usage since the JVM's free heap was last checked. Growth is measured from this
+    /// value to decide when to check again.
     private long confirmedBytes;
 
     public QueryBufferBudget(long maxBytes) {
         this(maxBytes, _ -> true);
     }
 
-    /// @param heapHas tests whether a number of bytes is actually free; functions, for example, may be using the heap
+    /// @param heapHas tests whether the JVM really has this many heap bytes free. Other data, such as function
+    ///     libraries, may have used them
     public QueryBufferBudget(long maxBytes, LongPredicate heapHas) {
         this.maxBytes = maxBytes;
         this.heapHas = heapHas;
@@ -44,7 +47,8 @@ public final class QueryBufferBudget {
         takenBytes += after - before;
     }
 
-    /// Whether a new buffer of this size fits the budget. While a buffer grows, both the old and the new one exist.
+    /// Whether a new query buffer of this size fits the memory budget. To grow a buffer, pass its full new size,
+    /// because the old and new buffers briefly exist together.
     public boolean has(long bytes) {
         return takenBytes + bytes <= maxBytes && isInHeap(bytes);
     }
@@ -61,13 +65,14 @@ public final class QueryBufferBudget {
         return isFree;
     }
 
-    /// Whether a small buffer for an incomplete request may be allocated. Small buffers may exceed the budget by
-    /// 1/8, so that clients with large requests cannot starve the others.
+    /// Whether a small query buffer may be allocated for a partly received request. For small buffers the shared
+    /// memory limit is 1/8 higher, so that clients with large requests cannot starve the others.
     public boolean hasForSmall(long bytes) {
         return takenBytes + bytes <= maxBytes + maxBytes / SMALL_PART;
     }
 
-    /// Whether an unauthenticated client's buffer fits. Such clients get 1/8 of the budget, but a login always fits.
+    /// Whether an unauthenticated client may allocate a query buffer of this size. A buffer small enough for a
+    /// login is always allowed. A larger one is allowed only if total usage stays within 1/8 of the budget.
     public boolean hasForUnauthenticated(long bytes) {
         return bytes <= LOGIN_BYTES || takenBytes + bytes <= maxBytes / SMALL_PART;
     }
@@ -80,13 +85,14 @@ public final class QueryBufferBudget {
         return request.detach();
     }
 
-    /// Releases a request that [#keep] returned.
+    /// Frees a request copy made by [#keep], and returns its bytes to the memory budget.
     public void free(Request kept) {
         takenBytes -= sizeOf(kept);
         kept.release();
     }
 
-    /// Copies a request that blocks on keys, and charges the budget for it and for each key's wait queue.
+    /// Copies a blocking request such as BLPOP, so that it can be retried. The copy and each key that it waits for
+    /// count against the memory budget.
     public Request keep(Request request, List<KeyBytes> keys) {
         take(sizeOf(request) + sizeOf(keys));
         return request.detach();
@@ -120,7 +126,8 @@ public final class QueryBufferBudget {
         }
     }
 
-    /// Charges the budget for an outgoing MIGRATE request that is unsent or awaits its reply.
+    /// Reserves memory for a request that MIGRATE sends to the target server. The request is kept while it awaits
+    /// its reply.
     ///
     /// @throws ErrorReply if the budget is exhausted
     void keep(byte[] outgoing) {

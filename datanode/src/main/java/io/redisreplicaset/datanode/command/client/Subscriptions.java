@@ -5,7 +5,8 @@ import java.util.Set;
 
 /// One client's Pub/Sub subscriptions, in subscription order.
 public final class Subscriptions {
-    /// The number of entries that a hash set holds before its first resize.
+    /// A Java `HashSet` holds this many entries before it first grows, so rebuilding a smaller one would save no
+    /// memory.
     private static final int FEW = 12;
 
     private Set<KeyBytes> channels = new LinkedHashSet<>();
@@ -25,8 +26,8 @@ public final class Subscriptions {
         return shardChannels;
     }
 
-    /// Called after an unsubscribe. Hash sets never shrink and the heap budget counts only live subscriptions, so the
-    /// sets are rebuilt once more entries have been removed than remain.
+    /// Called after an unsubscribe. Rebuilds the subscription sets once more than half of their entries have been
+    /// removed. A Java `HashSet` never shrinks, so it would keep memory that the heap budget no longer counts.
     public void onUnsubscribe() {
         if (++removedSinceRebuild > Math.max(FEW, count())) {
             removedSinceRebuild = 0;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One client's CLIENT TRACKING options and state, for client-side caching.
 public final class Tracking {
-    /// Selects the keys for which the client receives invalidations.
+    /// The CLIENT TRACKING mode, which decides for which keys the client receives invalidation messages.
     public enum Mode {
         /// All keys that the client has read.
         READ,
@@ -54,7 +54,7 @@ public final class Tracking {
         return prefixes;
     }
 
-    /// Whether CLIENT CACHING YES or NO applies to the next command.
+    /// Whether the client has just sent CLIENT CACHING (either YES or NO), which affects its next command.
     public boolean hasCachingFlag() {
         return hasCachingFlag;
     }

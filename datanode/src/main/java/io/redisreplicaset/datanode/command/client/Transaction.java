@@ -23,8 +23,9 @@ public final class Transaction {
     private int anyOf;
     private int allOf = -1;
 
-    /// @param maxCommands the queue limit; unlimited for the replication stream, as the master has already run it
-    /// @param budget the heap budget that queued commands are charged to until [#release]
+    /// @param maxCommands the most commands that may be queued. A transaction replicated from the master has no
+    ///     limit, because the master has already run it
+    /// @param budget counts the memory of the queued commands until [#release] is called
     public Transaction(int maxCommands, QueryBufferBudget budget) {
         this.maxCommands = maxCommands;
         this.budget = budget;

@@ -8,7 +8,9 @@ import java.util.List;
 public final class WatchedKeys {
     /// The table that reports key changes to their watchers.
     public interface Registry {
-        /// @return the new watch, or the existing one if this watcher already watches the key
+        /// Starts watching a key for changes.
+        ///
+        /// @return the new watch, or the existing one if `watcher` already watches the key
         Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis);
 
         void unwatchAll(WatchedKeys watcher);
@@ -47,12 +49,14 @@ public final class WatchedKeys {
     private final boolean isStrict;
     private boolean isTouched;
 
-    /// Creates a non-strict watcher for WATCH, which ignores changes to a stream's consumer groups.
+    /// Creates the watch list for a client's WATCH commands. A change to a stream's consumer groups does not count
+    /// as modifying the key.
     WatchedKeys() {
         this(false);
     }
 
-    /// @param isStrict strict mode: a command that changes anything counts as modifying all its key arguments
+    /// @param isStrict if true, any command that changes data counts as modifying every key that it names. MIGRATE
+    ///     uses this to detect changes that WATCH ignores
     WatchedKeys(boolean isStrict) {
         this.isStrict = isStrict;
     }
@@ -69,7 +73,7 @@ public final class WatchedKeys {
         return isTouched;
     }
 
-    /// Whether the next EXEC is conditional: keys are watched, or it is already marked to fail.
+    /// Whether WATCH affects the next EXEC: either keys are being watched, or EXEC is already marked to fail.
     public boolean areAny() {
         return isTouched || !keys.isEmpty();
     }
@@ -80,7 +84,7 @@ public final class WatchedKeys {
     }
 
     public void clear() {
-        // Use a new list: clear() would keep the backing array, which the heap budget no longer counts.
+        // Replace the list to free its memory. List.clear() would keep the backing array, uncounted by any limit.
         keys = new ArrayList<>();
         isTouched = false;
     }

@@ -59,8 +59,8 @@ public final class AllCommands {
         return table;
     }
 
-    /// The commands that ACL rules can name. Identical for data nodes and Sentinels, and unaffected by
-    /// `rename-command`.
+    /// The commands that ACL rules can refer to. The list is the same on data nodes and Sentinels, and
+    /// `rename-command` does not change it.
     public static KnownCommands known() {
         return KNOWN;
     }

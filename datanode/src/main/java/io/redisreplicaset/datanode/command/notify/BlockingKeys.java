@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Clients blocked on keys (BLPOP and similar), by key and in FIFO order. Changing a key costs nothing if no client is
 /// blocked on it.
 public final class BlockingKeys {
-    /// A database index and a key. Comparable, so that hash map lookups stay fast despite collisions.
+    /// A key together with its database number. It is `Comparable` so that `HashMap` can keep colliding keys in a
+    /// tree, which keeps lookups fast.
     public record DatabaseKey(int database, KeyBytes key) implements Comparable<DatabaseKey> {
         @Override
         public int compareTo(DatabaseKey other) {
@@ -26,17 +27,18 @@ public final class BlockingKeys {
         }
     }
 
-    /// The clients blocked on one key, by arrival number.
+    /// The clients blocked on one key, in the order in which they blocked.
     private static final class WaitQueue {
         final NavigableMap<Long, Client> all = new TreeMap<>();
 
-        /// The blocked clients that must be woken when the key is deleted, not only when it gets data (XREADGROUP).
+        /// The clients blocked in XREADGROUP. Unlike other blocked clients, they must also wake up if the key
+        /// is deleted.
         final NavigableMap<Long, Client> needingKeys = new TreeMap<>();
     }
 
     private final Map<DatabaseKey, WaitQueue> waiting = new HashMap<>();
 
-    /// The arrival number of each blocked client; later clients have higher numbers.
+    /// A sequence number for each blocked client, so that clients are served in the order in which they blocked.
     private final Map<Client, Long> tickets = new HashMap<>();
 
     private long lastTicket;
@@ -78,7 +80,8 @@ public final class BlockingKeys {
         }
     }
 
-    /// Marks all of a database's blocking keys as ready, after its contents were replaced.
+    /// Called on a flush or SWAPDB. Marks every key of this database that has blocked clients as changed, so that
+    /// those clients are checked again.
     void replaced(Database database) {
         waiting.keySet().stream()
                 .filter(databaseKey -> databaseKey.database() == database.index())
@@ -95,10 +98,12 @@ public final class BlockingKeys {
         return first;
     }
 
-    /// Retries the clients blocked on a key, in FIFO order. Once the key is gone, skips all but those that must learn
-    /// of its deletion, so one element for 1,000 workers costs one retry.
+    /// Retries the commands of the clients blocked on a key, oldest first.
     ///
-    /// @param retry retries one client; it may modify the key and the set of blocked clients
+    /// Once the key no longer exists, only XREADGROUP clients are retried, since they must learn of the deletion.
+    /// So pushing one element to a list with 1,000 waiting clients costs only one retry.
+    ///
+    /// @param retry retries one client's command; it may modify the key and block or unblock clients
     public void serve(DatabaseKey databaseKey, BooleanSupplier keyExists, Consumer<Client> retry) {
         WaitQueue line = waiting.get(databaseKey);
         if (line == null) {

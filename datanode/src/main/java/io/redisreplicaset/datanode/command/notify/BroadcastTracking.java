@@ -12,12 +12,13 @@ import java.util.TreeMap;
 /// The clients that use CLIENT TRACKING BCAST with one key prefix, and the matching keys that have changed since their
 /// last invalidation message.
 final class BroadcastTracking {
-    /// The heap overhead per key, excluding its name.
+    /// The estimated heap overhead of remembering one changed key, in addition to the bytes of its name.
     private static final int KEY_BYTES = 100;
 
     private final Set<Client> clients = new LinkedHashSet<>();
 
-    /// Maps each changed key to the id of the client that changed it, or to [Invalidations#NO_CLIENT].
+    /// Maps each changed key to the id of the client that changed it, for the NOLOOP option. The id is
+    /// [Invalidations#NO_CLIENT] if the server or several clients changed the key.
     private final Map<KeyBytes, Long> changed = new TreeMap<>();
 
     void add(Client client) {
@@ -34,7 +35,9 @@ final class BroadcastTracking {
         return clients;
     }
 
-    /// @return the additional heap bytes used to record the change
+    /// Records that the client with the id `writer` changed a key.
+    ///
+    /// @return the extra heap bytes that this takes; 0 if the key was already recorded
     long changed(KeyBytes key, long writer) {
         Long before = changed.put(key, writer);
         if (before == null) {
@@ -51,7 +54,7 @@ final class BroadcastTracking {
         return changed.keySet();
     }
 
-    /// The changed keys, except those that only this client changed (NOLOOP).
+    /// The keys to invalidate for a client that uses NOLOOP. Keys changed by that client alone are left out.
     List<KeyBytes> changedByOthers(Client client) {
         return changed.entrySet().stream()
                 .filter(change -> change.getValue() != client.id())

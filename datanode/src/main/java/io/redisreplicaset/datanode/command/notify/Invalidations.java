@@ -35,20 +35,23 @@ public final class Invalidations {
     private static final byte[] MESSAGE = Ascii.bytes("message");
     private static final byte[] CHANNEL = Ascii.bytes("__redis__:invalidate");
 
-    /// Stands in for the id of the client that changed a key, if the server itself or several clients changed it.
+    /// A placeholder client id. It means that a key was changed by the server itself or by more than one client.
     static final long NO_CLIENT = 0;
 
-    /// The size limit for pending invalidations, applied separately to default and BCAST mode.
+    /// The most memory that unsent invalidation messages may use. Normal tracking and BCAST tracking each get this
+    /// much.
     private static final long MAX_PENDING_BYTES = 1024 * 1024;
 
     private static final int CHANGE_BYTES = 128;
 
-    /// [TrackingTable] may use 1/16 of the heap.
+    /// The table of which clients have read which keys ([TrackingTable]) may use 1/16 of the heap.
     private static final int READ_KEYS_PART = 16;
 
-    /// @param key null for all keys
+    /// An invalidation that has not been sent yet.
+    ///
+    /// @param key the changed key; null to invalidate all keys
     /// @param writer the id of the client that changed the key
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // the array field is safe, because equals() is never called
     private record Change(@Nullable KeyBytes key, long[] readers, long writer) {}
 
     private final ClientRegistry clients;
@@ -60,7 +63,7 @@ public final class Invalidations {
     private long pendingBytes;
     private long broadcastBytes;
 
-    /// Whether the pending invalidations overflowed and were replaced by one for all keys.
+    /// True if too many invalidations were queued, so they were replaced by a single "invalidate all keys" message.
     private boolean hasOverflowed;
 
     private int trackingClients;
@@ -83,9 +86,11 @@ public final class Invalidations {
 
     // ------------------------------------------------------------------ tracking clients
 
-    /// CLIENT TRACKING ON: replaces the client's tracking options, but keeps its existing prefixes.
+    /// CLIENT TRACKING ON: replaces the client's tracking options. New BCAST prefixes are added to those that it
+    /// already has.
     ///
-    /// @throws ErrorReply if the new prefixes exceed the heap budget; nothing has changed
+    /// @throws ErrorReply if there is not enough memory for the new prefixes; the client's tracking is then
+    ///     unchanged
     public void track(Client client, Tracking wanted, List<KeyBytes> itsPrefixes) {
         Tracking before = client.tracking();
         List<KeyBytes> added = itsPrefixes.stream()
@@ -164,7 +169,7 @@ public final class Invalidations {
         }
     }
 
-    /// Called when the server itself modifies or deletes a key.
+    /// Queues invalidations for a key that was changed by expiry or eviction, rather than by a client.
     void changedByNode(byte[] key) {
         if (trackingClients > 0) {
             changed(new KeyBytes(key), NO_CLIENT);
@@ -206,7 +211,8 @@ public final class Invalidations {
         hasOverflowed = true;
     }
 
-    /// Invalidates all keys after any database is flushed or replaced, because tracking ignores the database number.
+    /// Tells tracking clients to drop their whole cache after a database is flushed or replaced. Keys are tracked
+    /// without their database number, so one database cannot be invalidated alone.
     public void allChanged() {
         if (trackingClients > 0) {
             readKeys.clear();
@@ -216,7 +222,8 @@ public final class Invalidations {
         }
     }
 
-    /// Evicts keys over the tracking table's limit and invalidates them, so that clients drop their cached copies.
+    /// Removes the oldest keys from the tracking table until it fits its limits. Clients that read those keys get
+    /// an invalidation, because they would not be told of later changes.
     private void keepWithinLimit() {
         for (TrackingTable.Read surplus = readKeys.removeSurplus();
                 surplus != null;
@@ -303,7 +310,8 @@ public final class Invalidations {
         return tracking != null && tracking.skipsOwnChanges();
     }
 
-    /// Encodes keys as an array, identical in RESP2 and RESP3. The result is valid until the next call.
+    /// Encodes key names as a RESP array, which suits both RESP2 and RESP3 clients. The next call reuses the
+    /// returned buffer.
     private RespWriter encoded(Collection<KeyBytes> changed) {
         names.clear();
         names.array(changed.size());
@@ -311,7 +319,9 @@ public final class Invalidations {
         return names;
     }
 
-    /// @param changed the invalidated keys as an encoded RESP array; null to invalidate all keys
+    /// Sends an invalidation message to a client, or to its REDIRECT target.
+    ///
+    /// @param changed the key names, already encoded as a RESP array; null to invalidate all keys
     private void sendInvalidation(Client client, @Nullable RespWriter changed) {
         Tracking tracking = client.tracking();
         if (tracking == null) {
@@ -334,7 +344,7 @@ public final class Invalidations {
             message.bulk(MESSAGE);
             message.bulk(CHANNEL);
         } else {
-            return; // this RESP2 client cannot receive pushes
+            return; // RESP2 can receive invalidations only through REDIRECT to a Pub/Sub subscriber
         }
         if (changed == null) {
             message.nil();

@@ -9,7 +9,7 @@ public final class KeyspaceEvents {
     /// The event classes that the alias `A` enables.
     private static final String ALL = "g$lshzxetd";
 
-    /// All letters of `notify-keyspace-events` except `K`, `E` and `A`.
+    /// The letters of `notify-keyspace-events` that each select one class of events, such as `l` for lists.
     private static final String LETTERS = ALL + "mn";
 
     public static final int GENERIC = bit('g');

@@ -123,8 +123,8 @@ public final class PubSub {
         return recent;
     }
 
-    /// Replays the [#recent] messages that match a client's subscriptions. The client missed them while its
-    /// connection was being handed off from the previous master.
+    /// Sends a subscriber the messages that it missed while its connection was moved here from the previous master.
+    /// They are taken from the [#recent] message buffer.
     public void deliverRecent(Client client) {
         Subscriptions own = client.subscriptions();
         List<Client> alone = List.of(client);
@@ -163,7 +163,7 @@ public final class PubSub {
             }
             client.announce(scratch.buffer(), 0, scratch.length());
         }
-        scratch.clear(); // shrink the buffer, so that a large message does not stay on the heap
+        scratch.clear(); // clear() also shrinks the buffer, so that a large message does not keep using heap
         return clients.size();
     }
 

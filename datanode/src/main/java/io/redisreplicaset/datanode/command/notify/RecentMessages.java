@@ -3,11 +3,13 @@ package io.redisreplicaset.datanode.command.notify;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Buffers the Pub/Sub messages published just after this node becomes master, for replay. In a switchover the old
-/// master hands its subscribers over, and they can arrive after the first publishers.
+/// Keeps the Pub/Sub messages published in the first seconds after this node becomes master.
+///
+/// In a planned change of master, client connections are moved here from the old master. A subscriber may arrive after
+/// others have started publishing, so it is sent the messages that it missed.
 public final class RecentMessages {
-    /// How long messages are buffered after a promotion: as long as a client connection may wait for the new master
-    /// during a switchover.
+    /// How long a new master keeps Pub/Sub messages for subscribers that are still moving over from the old master.
+    /// It matches the longest time that a moving connection may wait.
     static final long KEPT_NANOS = 5_000_000_000L;
 
     static final long MAX_BYTES = 4L * 1024 * 1024;
@@ -17,7 +19,7 @@ public final class RecentMessages {
 
     private static final long NOT_KEPT = Long.MAX_VALUE;
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared or modified
+    @SuppressWarnings("ArrayRecordComponent") // the array fields are safe: never modified, and equals() is unused
     record Message(boolean isOfShard, byte[] channel, byte[] text) {}
 
     private List<Message> messages = List.of();
@@ -25,7 +27,7 @@ public final class RecentMessages {
     private long sinceOffset = NOT_KEPT;
     private long beganNanos;
 
-    /// Starts buffering when this node becomes master at replication offset `offset`.
+    /// Starts keeping published Pub/Sub messages. Called when this node becomes master, at replication offset `offset`.
     public void keepFrom(long offset, long nowNanos) {
         messages = new ArrayList<>();
         bytes = 0;
@@ -33,7 +35,8 @@ public final class RecentMessages {
         beganNanos = nowNanos;
     }
 
-    /// Whether the buffer has every message missed by a subscriber that left the previous master at `offset`.
+    /// Whether this buffer holds every Pub/Sub message published since the replication offset `offset`. If so, a
+    /// subscriber that left the old master at that offset can catch up.
     public boolean areAllSince(long offset) {
         return sinceOffset <= offset;
     }

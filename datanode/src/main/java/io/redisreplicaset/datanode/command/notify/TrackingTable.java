@@ -6,13 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The tracking table for client-side caching: the clients that have read each key since it last changed, oldest key
-/// first.
+/// Records which clients have read each key since it last changed, for client-side caching.
 ///
-/// It is on the heap, so it has a fixed byte limit as well as the configurable key limit. A key that is evicted from it
-/// is invalidated as if it had changed.
+/// The table is on the heap, so it has a byte limit in addition to `tracking-table-max-keys`. When it is full, the
+/// oldest key is removed and its readers get an invalidation.
 final class TrackingTable {
-    /// The heap overhead per key, excluding its name.
+    /// The estimated heap overhead of one tracked key, in addition to the bytes of its name.
     private static final int KEY_BYTES = 160;
 
     private final Map<KeyBytes, long[]> readers = new LinkedHashMap<>();
@@ -22,7 +21,7 @@ final class TrackingTable {
     private long items;
 
     /// A key and the ids of the clients that have read it.
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // the array field is safe, because equals() is never called
     record Read(KeyBytes key, long[] readers) {}
 
     TrackingTable(long maxBytes) {
@@ -73,9 +72,9 @@ final class TrackingTable {
         items -= gone.length;
     }
 
-    /// Evicts the oldest key if the table exceeds a limit.
+    /// Removes the oldest key from the tracking table if the table has too many keys or uses too much memory.
     ///
-    /// @return the evicted entry, or null if the table is within its limits
+    /// @return that key and the clients that read it; null if the table is within its limits
     @Nullable
     Read removeSurplus() {
         if (readers.size() <= maxKeys && takenBytes <= maxBytes) {
@@ -98,7 +97,7 @@ final class TrackingTable {
         return readers.size();
     }
 
-    /// The number of tracked (key, client) pairs.
+    /// The number of (key, client) pairs in the tracking table. A key that three clients have read counts three times.
     long items() {
         return items;
     }

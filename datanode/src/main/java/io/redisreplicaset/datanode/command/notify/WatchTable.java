@@ -19,14 +19,16 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Dispatches key changes to their observers: WATCH, blocked clients and CLIENT TRACKING.
+/// Reports each key change to the features that depend on it: WATCH, blocking commands such as BLPOP, and CLIENT
+/// TRACKING.
 public final class WatchTable implements WatchedKeys.Registry {
     private final Map<DatabaseKey, List<Watch>> watchers = new HashMap<>();
     private final BlockingKeys waits = new BlockingKeys();
     private final QueryBufferBudget budget;
     private final Invalidations invalidations;
 
-    /// The number of watches held by MIGRATE. They are strict: unlike WATCH, they detect every change to a key.
+    /// The number of key watches held by running MIGRATE commands. Unlike WATCH, these detect every kind of change,
+    /// including changes to a stream's consumer groups.
     private int strictWatches;
 
     /// @param invalidations receives every key change, to send CLIENT TRACKING invalidations
@@ -83,14 +85,17 @@ public final class WatchTable implements WatchedKeys.Registry {
         watcher.clear();
     }
 
-    /// Signals that a key was modified or deleted. Call this after the key has reached its final state.
+    /// Reports a modified or deleted key to WATCH, blocked clients and CLIENT TRACKING. Call this after the change
+    /// is complete.
     public void touched(Database database, byte[] key, int offset, int length) {
         invalidations.changed(key, offset, length);
         notifyWatchers(database, key, offset, length);
     }
 
-    /// Called after a command that changed anything. Marks all its keys as modified for any MIGRATE that watches
-    /// them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by one.
+    /// Called after a command has changed data. If MIGRATE is transferring any of the command's keys, marks them as
+    /// modified. This also catches changes that WATCH ignores.
+    ///
+    /// Scripts are skipped, because this method runs for each command that they call.
     public void afterWrite(CommandSpec spec, Request request, Database database) {
         if (strictWatches == 0 || spec.has(CommandFlag.RUNS_SCRIPT)) {
             return;
@@ -120,7 +125,8 @@ public final class WatchTable implements WatchedKeys.Registry {
         touchAll(watchers.get(new DatabaseKey(database.index(), new KeyBytes(copy))), database);
     }
 
-    /// Signals a flush or SWAPDB. A watched key counts as modified if it exists before or after.
+    /// Notifies watchers that a database is being flushed or swapped (SWAPDB). A watched key counts as modified if
+    /// it exists in either the old or the new contents.
     ///
     /// @param after the database's new contents; null for a flush
     public void replaced(Database before, @Nullable Database after, long nowMillis) {
@@ -138,7 +144,8 @@ public final class WatchTable implements WatchedKeys.Registry {
         }
     }
 
-    /// An expired key is equivalent to a missing one, so replacing one with the other is not a modification.
+    /// Updates one watched key for a flush or SWAPDB. The key counts as unmodified only if it is absent both before
+    /// and after. An expired key counts as absent.
     private static void replaced(Watch watch, boolean wasThere, boolean isGone, boolean isExpired) {
         boolean wasGone = watch.wasExpired || !wasThere;
         if (wasGone && isGone) {

@@ -5,9 +5,11 @@ import java.util.List;
 /// A command's documentation for COMMAND INFO, COMMAND DOCS and HELP. Absent texts are empty. The metadata matches
 /// redis-server 7.0.15, Redis 8 for newer commands, and Valkey 9.1 for those that Redis lacks.
 ///
-/// @param syntax the arguments, parsed on demand by [Argument#parse]
+/// The metadata matches Redis 7.0.15. Newer commands follow Redis 8.0, and DELIFEQ follows Valkey 9.1.
+///
+/// @param syntax the argument syntax, which [Argument#parse] parses on demand
 /// @param hints command tips for clients and proxies
-/// @param isInternal whether it is meant for servers and tests, not for applications
+/// @param isInternal whether the command is meant for servers and tests, not for applications
 public record CommandDocs(
         String since,
         String summary,

@@ -23,35 +23,39 @@ public enum CommandFlag {
     NO_MULTI,
     ALLOW_BUSY,
     NO_ASYNC_LOADING,
-    /// Deletes keys that are not among its arguments. The propagated deletions are not wrapped in MULTI/EXEC.
+    /// The command may delete expired keys that it does not name, as SCAN and RANDOMKEY do. These deletions are
+    /// replicated one by one, without MULTI/EXEC.
     TOUCHES_ARBITRARY_KEYS,
     /// The command's key arguments are optional.
     NO_MANDATORY_KEYS,
     /// The key positions depend on the arguments.
     MOVABLEKEYS,
 
-    // Flags specific to this server.
+    // The flags below exist only in this server, not in Redis.
 
     /// A connection or server control command, which runs even while clients are paused.
     RUNS_WHILE_PAUSED,
     /// A transaction control command: inside MULTI it runs immediately instead of being queued.
     TRANSACTION,
-    /// EXEC: runs the queued commands, and inherits their flags.
+    /// Marks EXEC, which runs the queued commands. It takes on their flags, so it counts as a write if any of them
+    /// does.
     EXECUTES,
     /// The command needs no memory, or frees more than it allocates.
     FREES_MEMORY,
-    /// The command may appear in the replication stream although it changes no data itself, as SELECT does.
+    /// The command changes no data, but a master may still send it to its replicas. Examples are SELECT, PING and
+    /// MULTI.
     STREAM_FRAMING,
     /// The command is allowed for a RESP2 client in Pub/Sub subscribed mode.
     SUBSCRIBED,
-    /// The command can change this node's replication role, so the writes before and after it may belong to
-    /// different replication streams.
+    /// The command can switch this node between master and replica, as REPLICAOF does. Writes before and after it
+    /// may therefore belong to different replication streams.
     CHANGES_ROLE,
-    /// The command is used for health checks (PING). It fails while persistence is failing, so that they notice.
+    /// Marks PING, which health checks use. It returns an error while the server cannot save to disk, so that
+    /// health checks detect the problem.
     HEALTH_CHECK,
     /// Runs a script, which may read, write and take long.
     RUNS_SCRIPT,
-    /// A script may call it in spite of [#NOSCRIPT] after `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
+    /// Tests can let scripts call this [#NOSCRIPT] command, by sending `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
     FOR_TEST_SCRIPTS;
 
     static {

@@ -20,8 +20,8 @@ public enum CommandGroup {
     CONNECTION(Category.CONNECTION),
     TRANSACTIONS(Category.TRANSACTION),
     SCRIPTING(Category.SCRIPTING),
-    /// The Pub/Sub group implies no ACL category, because PUBSUB HELP must not be in `@pubsub`. Its other commands
-    /// get that category from [CommandFlag#PUBSUB].
+    /// The Pub/Sub commands. They get the ACL category `@pubsub` from [CommandFlag#PUBSUB] rather than from this
+    /// group, because PUBSUB HELP is in the group but must not have that category.
     PUBSUB(null),
     SERVER(null),
     CLUSTER(null),

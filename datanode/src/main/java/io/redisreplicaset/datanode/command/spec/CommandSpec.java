@@ -32,9 +32,10 @@ public final class CommandSpec {
     private final CommandStats stats;
     private final Map<Integer, CommandSpec> declared = new HashMap<>();
 
-    /// The command metadata that a typical request does not need, such as docs and the inputs of ACL checks.
+    /// Command metadata that is rarely needed to run a request, such as documentation and ACL categories.
     ///
-    /// @param categories ACL categories in addition to those implied by the flags
+    /// @param categories the declared ACL categories. Others, such as `@write`, are derived from the command's
+    ///     flags
     public record Details(
             CommandGroup group,
             Set<Category> categories,
@@ -43,7 +44,8 @@ public final class CommandSpec {
             @Nullable Function<Request, KeyUse> keyUseByOptions,
             CommandDocs docs) {}
 
-    /// The legacy first key, last key and step of COMMAND INFO; all 0 if no key has a fixed position.
+    /// The "first key", "last key" and "step" fields of COMMAND INFO, which predate key specs. All are 0 if the
+    /// command has no key at a fixed position.
     public record FixedKeys(int first, int last, int step) {}
 
     public CommandSpec(String name, int arity, int flags, List<KeySpec> keys, int elementAt, Details details) {
@@ -67,18 +69,18 @@ public final class CommandSpec {
         this.stats = other.stats;
     }
 
-    /// This command with [CommandFlag#MAY_REPLICATE] added.
+    /// Returns a copy of this command's metadata with the flag [CommandFlag#MAY_REPLICATE] added.
     public CommandSpec replicating() {
         return withFlags(flags | CommandFlag.MAY_REPLICATE.bit());
     }
 
-    /// This command with the flags that follow from a script's own. A `no-writes` script counts as read-only and
-    /// does not wait with writes; any other counts as a write.
+    /// Returns this command's metadata, adjusted for the flags that its script declares. A `no-writes` script makes
+    /// the command read-only, so it can run while writes are paused. Any other script makes it a write.
     public CommandSpec withScriptFlags(Set<ScriptFlag> scriptFlags) {
         return withFlags(flagsOf(scriptFlags));
     }
 
-    /// Whether the command reads or writes data, or may add to the replication stream.
+    /// Whether the command reads keys, writes keys, or may be replicated like PUBLISH.
     public boolean isData() {
         return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE);
     }
@@ -98,7 +100,8 @@ public final class CommandSpec {
         if (!scriptFlags.contains(ScriptFlag.ALLOW_OOM)) {
             its |= CommandFlag.DENYOOM.bit();
         }
-        // FREES_MEMORY, because only the commands that the script calls add data, not the request that starts it.
+        // Here FREES_MEMORY means "needs no memory". Starting a script adds no data; only the commands that it calls
+        // do.
         return its | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
     }
 
@@ -114,12 +117,14 @@ public final class CommandSpec {
         return (flags & flag.bit()) != 0;
     }
 
-    /// The index of the field or member argument, or 0 if there is none. The request must have a valid arity.
+    /// The index of the argument that names a hash field or set member, such as the field of HGET; 0 if there is
+    /// none. The request's argument count must already be validated.
     public int elementAt(Request request) {
         return elementAt < 0 ? request.count() + elementAt : elementAt;
     }
 
-    /// Whether the handler can read all of the request's off-heap arguments in place.
+    /// Whether this command can use all of the request's large off-heap arguments without copying them to the Java
+    /// heap.
     public boolean acceptsOffHeap(Request request) {
         return IntStream.range(0, request.count())
                 .filter(i -> request.offHeap(i) != null)
@@ -152,7 +157,8 @@ public final class CommandSpec {
         }
     }
 
-    /// Calls `found` with the access type and argument index of each key. Skips `not_key` arguments.
+    /// Calls `found` for each key in the request, with how the key is accessed and its argument index. Shard
+    /// channel names are skipped, because they are not real keys.
     public void findKeyUses(Request request, ObjIntConsumer<KeyUse> found) {
         Function<Request, KeyUse> byOptions = details.keyUseByOptions();
         for (KeySpec spec : keys) {
@@ -168,8 +174,8 @@ public final class CommandSpec {
         return details.keyUseByOptions() != null;
     }
 
-    /// Computes the legacy first key, last key and step for COMMAND INFO: the first range of keys at fixed
-    /// positions, extended by any ranges that directly follow it.
+    /// Computes the "first key", "last key" and "step" fields of COMMAND INFO from the key specs. It takes the
+    /// first fixed key range and merges adjacent ones into it. For example, RENAME gives 1, 2, 1.
     public FixedKeys fixedKeys() {
         FixedKeys all = new FixedKeys(0, 0, 0);
         for (KeySpec spec : keys) {
@@ -187,7 +193,8 @@ public final class CommandSpec {
         return details.channels();
     }
 
-    /// The command's ACL categories in Redis's order: its own or its group's, plus those that Redis derives from flags.
+    /// The command's ACL categories, in Redis's order. They are the declared categories plus those that follow from
+    /// its flags, such as `@write` and `@fast`.
     public Set<Category> categories() {
         Set<Category> all = EnumSet.of(has(CommandFlag.FAST) ? Category.FAST : Category.SLOW);
         all.addAll(details.categories());

@@ -25,8 +25,8 @@ public final class ErrorReply extends RuntimeException {
         return new ErrorReply("OOM command not allowed when used memory > 'maxmemory'.");
     }
 
-    /// The error for a failed allocation, regardless of `maxmemory`: strict overcommit, a process limit, or exhaustion
-    /// of the reserved address space.
+    /// The -OOM error for a memory allocation that failed, which can happen below `maxmemory`. The kernel may
+    /// refuse it (strict overcommit or a process limit), or the server's reserved address space may be full.
     public static ErrorReply memoryRefused() {
         return new ErrorReply("OOM memory allocation for the command failed. Delete keys, or raise"
                 + " the memory limit (spec.resources.limits.memory in Kubernetes)");

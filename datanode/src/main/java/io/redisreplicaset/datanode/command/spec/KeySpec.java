@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// A key specification: the positions of some of a command's key arguments, and how they are accessed.
+/// A key spec: describes which arguments of a command are keys, and how the command accesses them.
 ///
-/// ACL checks depend on this, so a spec must parse options exactly as its command does, including values that look like
-/// options and options that are repeated.
+/// ACL checks rely on it to find the keys, so it must parse options exactly as the command does. That includes repeated
+/// options, and values that look like option names.
 public sealed interface KeySpec {
     /// Calls `found` with the argument index of each key.
     void find(Request request, IntConsumer found);
 
     KeyUse use();
 
-    /// The range for clients that know only first key, last key and step; null if the keys have no fixed positions.
+    /// The key positions as "first key, last key, step", for clients that do not understand key specs. Null if the
+    /// positions are not fixed.
     default @Nullable Range fixed() {
         return null;
     }
@@ -59,10 +60,12 @@ public sealed interface KeySpec {
         }
     }
 
-    /// Keys in the first half of the arguments after a keyword: `STREAMS key … id …`.
+    /// Finds the keys in a syntax like XREAD's `STREAMS key1 key2 id1 id2`: the first half of the arguments after a
+    /// keyword.
     ///
-    /// @param reportedFrom the search start index that is reported to clients; the keyword may come earlier
-    /// @param others the argument count of each other option, so that its arguments are skipped
+    /// @param reportedFrom the index at which COMMAND INFO tells clients to start looking for the keyword. The
+    ///     server also finds it earlier
+    /// @param others how many values each other option takes, so that no value is mistaken for the keyword
     record HalfAfterOption(String word, int reportedFrom, Map<String, Integer> others, KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
@@ -74,10 +77,11 @@ public sealed interface KeySpec {
         }
     }
 
-    /// The key after a keyword, as in `SORT … STORE key`. If the keyword is repeated, the last one wins.
+    /// Finds the key that follows a keyword, as in `SORT … STORE key`. If the keyword is repeated, the last one
+    /// wins.
     ///
-    /// @param from the index of the first option
-    /// @param others the argument count of each other option, so that its arguments are skipped
+    /// @param from the argument index at which the options start
+    /// @param others how many values each other option takes, so that no value is mistaken for the keyword
     record AfterOption(String word, int from, Map<String, Integer> others, KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
@@ -93,11 +97,11 @@ public sealed interface KeySpec {
         }
     }
 
-    /// Either one key at a fixed index, or, if that argument is empty, all keys after a keyword: `MIGRATE … "" … KEYS
-    /// key …`.
+    /// Finds the keys of MIGRATE. Normally it has one key at a fixed position. If that argument is an empty string,
+    /// all arguments after the KEYS keyword are keys.
     ///
-    /// @param from the index of the first option
-    /// @param others the argument count of each other option, so that its arguments are skipped
+    /// @param from the argument index at which the options start
+    /// @param others how many values each other option takes, so that no value is mistaken for the keyword
     record FixedOrAfterOption(Range fixed, String word, int from, Map<String, Integer> others) implements KeySpec {
         @Override
         public KeyUse use() {
@@ -117,13 +121,14 @@ public sealed interface KeySpec {
         }
     }
 
-    /// Keys derived from a pattern: `SORT … BY weight_*`. The command itself checks that the user may read all keys.
+    /// Stands for keys that are named by a pattern, as in `SORT … BY weight_*`. They are not known in advance, so
+    /// the command itself checks that the ACL user may read all keys.
     record ByPattern(KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {}
     }
 
-    /// Keys whose positions are not reported to clients, which must use COMMAND GETKEYS.
+    /// Wraps a key spec that COMMAND INFO reports as `unknown`. Clients must use COMMAND GETKEYS to find these keys.
     record Unreported(KeySpec spec) implements KeySpec {
         @Override
         public KeyUse use() {

@@ -27,7 +27,7 @@ public enum KeyUse {
     /// A shard channel name: Redis Cluster routes it like a key, but it is not one.
     NO_KEY("not_key");
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    @SuppressWarnings("ImmutableEnumChecker") // safe: the list comes from List.of, so it is immutable
     private final List<String> flags;
 
     private final KeyAccess access;

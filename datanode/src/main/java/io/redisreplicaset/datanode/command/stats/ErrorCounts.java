@@ -9,7 +9,8 @@ public final class ErrorCounts {
     /// The maximum number of distinct error codes that are counted. Scripts can return arbitrary codes.
     private static final int MAX_KINDS = 128;
 
-    /// Longer error codes count as `ERR`, as in Redis, because a script can return a code of any length.
+    /// The longest error code that gets its own counter. Scripts can return codes of any length; as in Redis,
+    /// longer ones are counted under `ERR`.
     private static final int MAX_KIND_LENGTH = 30;
 
     private final Map<String, Long> counts = new TreeMap<>();

@@ -12,13 +12,13 @@ public final class LatencyHistogram {
     private static final long LONGEST_NANOS = 1_000_000_000;
     private static final int BLOCK = 128;
 
-    /// Values that fit in this many bits (below 256 ns) each have their own bucket.
+    /// Latencies below 2^8 = 256 ns are recorded exactly, with one bucket per nanosecond.
     private static final int PLAIN_BITS = 8;
 
     private static final int BLOCKS = 24;
     private static final int LAST_BUCKET = BLOCKS * BLOCK - 1;
 
-    /// The upper bound of the first reported bucket; each further bound is twice the previous one.
+    /// The upper bound of the first bucket in LATENCY HISTOGRAM. The bound doubles with each further bucket.
     private static final long FIRST_LEVEL_NANOS = 1024;
 
     private static final int NANOS_A_MICRO = 1000;

@@ -3,14 +3,16 @@ package io.redisreplicaset.datanode.command.stats;
 /// The memory usage in bytes, as reported by INFO and MEMORY.
 ///
 /// ```
-///   process  =  JVM + resident;    resident >= active >= allocated      (fragmentation and free space)
-///   used     =  allocated + backlog + clients;   used = overhead + dataset
+///   process = JVM + resident
+///   used    = allocated + backlog + clients
+///           = overhead + dataset
+///   allocated <= active (adds fragmentation) <= resident (adds free memory not yet returned to the OS)
 /// ```
 /// @param used the amount that `maxmemory` limits
 /// @param startup the value of `allocated` on an empty node
-/// @param replicas pending replica output beyond the backlog
+/// @param replicas output that waits for replicas and no longer fits the replication backlog
 /// @param aofBuffer the AOF buffer; not part of `used`
-/// @param tables the keyspace's hash tables, excluding the keys
+/// @param tables the keyspace's hash tables, without the keys in them
 /// @param active the memory regions that hold data, including fragmentation
 public record MemoryUsage(
         long used,
@@ -34,7 +36,7 @@ public record MemoryUsage(
         return Math.max(0, used - overhead());
     }
 
-    /// The data set's percentage of the memory used beyond the startup amount.
+    /// The percentage of used memory that holds keys and values. Memory that an empty server already uses is left out.
     public double datasetPercent() {
         return 100.0 * dataset() / Math.max(1, used - startup);
     }
@@ -43,7 +45,7 @@ public record MemoryUsage(
         return 100.0 * used / Math.max(1, peak);
     }
 
-    /// @return `one` divided by `other`, which counts as at least 1
+    /// Divides `one` by `other`. A divisor below 1 is treated as 1, to avoid dividing by zero.
     public static double ratio(long one, long other) {
         return (double) one / Math.max(1, other);
     }

@@ -31,7 +31,8 @@ public final class NodeStats {
     public long expiryNanos;
     public long longestIterationNanos;
 
-    /// The total duration of the event-loop iterations that ran long enough for this node to be reported as busy.
+    /// The total time in milliseconds that this node has been "busy": stuck in one long event-loop iteration, for
+    /// example in a slow command.
     public long busyMillis;
 
     /// The number of scripts that the data node killed automatically, without a SCRIPT KILL.
@@ -42,7 +43,7 @@ public final class NodeStats {
 
     private double expiredShare;
 
-    /// The number of RESTORE payloads received; each gets deep validation.
+    /// The number of RESTORE payloads whose contents were checked. This server always checks them in full.
     public long payloadsChecked;
 
     private long excessNanos;
@@ -77,7 +78,8 @@ public final class NodeStats {
         return expiredShare;
     }
 
-    /// Records whether memory usage still exceeds `maxmemory` after eviction.
+    /// Records whether memory usage is still above `maxmemory` after eviction, to measure the time spent over the
+    /// limit.
     public void excess(boolean isSo, long nowNanos) {
         if (isSo && !isInExcess) {
             excessBeganNanos = nowNanos;

@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the settings and ACL users that clients have changed with CONFIG SET or ACL commands. Such changes are not
-/// replicated, so a new master would lack them. Only names are exposed, because a value may be a password.
+/// Lists the settings and ACL users that clients have changed on this node with CONFIG SET or ACL commands. These
+/// changes are not replicated, so they would be lost in a failover. Only names are reported, because a value may be a
+/// password.
 ///
-/// A name is listed until a client restores its original value or the operator sets it. So there is at most one entry
-/// for each directive, existing user and deleted user of the configuration.
+/// A name is removed when a client restores the original value or the operator sets a new one. This bounds the lists:
+/// they can hold only settings, existing users, and configured users that were deleted.
 public final class RuntimeChanges {
-    /// The most changed settings or users to report. The names go into the node's status, sent at least once a second.
+    /// The node's status lists at most this many names of changed settings, and as many changed ACL users. The
+    /// limit keeps the status small, since it is sent at least once a second.
     static final int MAX_NAMES = 32;
 
     static final int MAX_NAME_BYTES = 64;
@@ -22,7 +24,8 @@ public final class RuntimeChanges {
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
 
-    /// The user's ACL LIST line, which [#userChanged] compares to detect changes; empty if the user does not exist.
+    /// Returns an ACL user's rules as its ACL LIST line; empty if the user does not exist. [#userChanged] compares
+    /// these lines to detect a change.
     public static String valueOf(@Nullable User user) {
         return user == null ? "" : user.line();
     }
@@ -40,7 +43,7 @@ public final class RuntimeChanges {
         originals.remove(name, after);
     }
 
-    /// Called when the operator has set this directive or reset it to its default.
+    /// Removes a setting from the list of those changed by clients, because the operator has now set or reset it.
     public void settingConfigured(String name) {
         settings.remove(name);
     }

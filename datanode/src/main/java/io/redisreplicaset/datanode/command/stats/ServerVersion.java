@@ -7,13 +7,15 @@ public final class ServerVersion {
 
     private ServerVersion() {}
 
-    /// This project's version, from the jar manifest; `dev` if not running from a jar.
+    /// This server's own release version, not the Redis version that it emulates. It comes from the jar manifest,
+    /// and is `dev` outside a jar.
     public static String ours() {
         String version = ServerVersion.class.getPackage().getImplementationVersion();
         return version == null ? "dev" : version;
     }
 
-    /// A hex build id derived only from [#ours], because builds are reproducible.
+    /// The build id: a hex hash of this server's version ([#ours]). Builds are reproducible, so the version alone
+    /// identifies one.
     public static String buildId() {
         return Integer.toHexString(ours().hashCode());
     }

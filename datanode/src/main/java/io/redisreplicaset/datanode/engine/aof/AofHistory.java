@@ -5,10 +5,11 @@ import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 
 /// The AOF's interface to replication: supplies the replication position, and is notified of fsyncs.
 public interface AofHistory extends RdbMetadataSource {
-    /// Whether the AOF can prove after a crash that no acknowledged write is missing: the data has all of them, and
-    /// this node acknowledges writes only after [#stored].
+    /// Whether the AOF is guaranteed to contain every acknowledged write after a crash. This requires that the node
+    /// has all those writes now, and that it acknowledges new ones only after fsync ([#stored]).
     boolean vouches();
 
-    /// Called once the AOF is fsynced up to this commit record, so that a restart would recover at least that much.
+    /// Called after an fsync of the AOF. `commitRecord` gives the replication offset that is now on disk, so a
+    /// restart would recover at least that much.
     void stored(AofCommitRecord commitRecord);
 }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Drops the data set and replays all AOF files, in time slices between event-loop iterations.
 ///
-/// A crash or power loss can leave a torn write at the end of the last file, which `aof-load-truncated` truncates. A
-/// member also truncates a tail in which a power loss left unwritten blocks. Any other corruption fails the load and
-/// leaves the files unchanged.
+/// A crash can leave an incomplete write at the end of the last file. It is cut off if `aof-load-truncated` is on. In a
+/// replica set, the same applies to final disk blocks that a power loss left unwritten. Any other corruption fails the
+/// load and leaves the files unchanged.
 final class AofReplay {
     /// Thrown if the AOF cannot be loaded.
     static final class Failure extends Exception {
@@ -47,7 +47,7 @@ final class AofReplay {
     private long bytesBefore;
     private @Nullable PartReplay present;
 
-    /// The commit record that gives the replication position after the files loaded so far.
+    /// The replication ID and offset reached by the AOF files loaded so far.
     private Optional<AofCommitRecord> commitRecord = Optional.empty();
 
     private boolean hasSkippedCommands;
@@ -132,8 +132,8 @@ final class AofReplay {
         commitRecord = read.hasUncommittedCommands() ? Optional.empty() : last;
         boolean isOfSet = file.ports.isMember()
                 && last.filter(known -> !known.marker().isEmpty()).isPresent();
-        // A replica set member needs its exact replication offset, which the AOF stores only once per batch of
-        // commands. So it truncates an incomplete batch, not just an incomplete command.
+        // A node in a replica set must know its exact replication offset. The AOF stores the offset only once per batch
+        // of commands, so such a node discards the whole incomplete batch.
         long validBytes = isOfSet ? read.committedOffset() : read.completeOffset();
         if (validBytes == part.bytes()) {
             return;
@@ -144,14 +144,14 @@ final class AofReplay {
         }
     }
 
-    /// Whether the corruption is a tail torn by power loss. Decidable only on a member, where every write starts with a
-    /// commit record header.
+    /// Whether the damage is only an unfinished last write, left by a power loss. This can be detected only on a
+    /// node in a replica set, where every AOF write starts with a known header.
     private boolean endsInPowerCut(AofPart part, CommandReader read) throws IOException {
         TornTailDetector end = read.tornTailDetector().orElse(null);
         if (end == null || !file.ports.isMember() || index < parts.size() - 1) {
             return false;
         }
-        // This blocking read is safe: a member loads only at startup, before it serves clients.
+        // This blocking read delays no client: a node in a replica set loads its AOF only at startup.
         part.readFrom(read.committedOffset(), end::feed);
         return end.isTorn();
     }

@@ -96,8 +96,9 @@ final class AofRewrites {
         isRequested = true;
     }
 
-    /// Called when an existing AOF is reopened. Its incremental files count as growth. Otherwise each restart would
-    /// delay the rewrite until the AOF doubled again, when the volume may have no space for a new base.
+    /// Called when an existing AOF is reopened. Only its base file counts as the starting size for automatic
+    /// rewrites. If all files counted, each restart would delay the rewrite until the AOF doubled again, and the
+    /// disk might be too full by then.
     void resumed() {
         baseBytes = writer.directory().baseBytes();
     }
@@ -161,11 +162,11 @@ final class AofRewrites {
     /// Starts a rewrite. Call between commands, while no snapshot job is running.
     void begin() {
         if (!aofBuffer.writeError().isEmpty()) {
-            // The failing incremental file may never accept its pending writes, so start over with new files.
+            // Appending to the current AOF file is failing and may never succeed, so start over with new files.
             writer.awaitBase(aofBuffer.writeError());
         }
         Settings settings = env.settings();
-        // Members always use RDB format: commands cannot restore the stream data type exactly.
+        // In a replica set the AOF base file is always an RDB, because commands cannot recreate a Redis Stream exactly.
         boolean isSnapshot = settings.isOn(Directives.AOF_USE_RDB_PREAMBLE) || ports.isMember();
         AofBase base = writer.directory().newBase(++begun, settings.isOn(Directives.AOF_INCREMENTAL_FSYNC));
         Rewrite rewrite = new Rewrite(base, isSnapshot, env.clock().nanos());
@@ -205,8 +206,8 @@ final class AofRewrites {
         } else if (writer.stage() == Stage.WITHOUT_BASE) {
             fail(rewrite, "writes made during the rewrite could not be appended");
         } else if (rewrite.isWritten && writer.isStuck()) {
-            // Abort the rewrite: its manifest update would queue behind the failed append, and its new base file may
-            // occupy the disk space that the append needs.
+            // An AOF append has failed, so abort the rewrite. The rewrite cannot finish until that append succeeds, and
+            // its new file may occupy the disk space that the append needs.
             fail(rewrite, "a disk error blocks the writes made during the rewrite");
         } else if (rewrite.isSplit && rewrite.isWritten && !rewrite.isBeingListed) {
             rewrite.isBeingListed = true;
@@ -219,8 +220,8 @@ final class AofRewrites {
         }
     }
 
-    /// Whether the new incremental file is still being added to the manifest. A failed rewrite counts as running until
-    /// then, so that the directory is stable once it ends.
+    /// Whether the rewrite's new incremental file is still being added to the AOF manifest. A failed rewrite waits
+    /// for this step, so that no file changes after the rewrite is reported as ended.
     private boolean isSplitting(Rewrite rewrite) {
         return !rewrite.isSplit
                 && writer.stage() == Stage.LISTED
@@ -285,7 +286,7 @@ final class AofRewrites {
         end(rewrite);
         snapshotScheduler.leave(rewrite);
         if (rewrite.isWritten || rewrite.failure == null) {
-            // Delete the new base file. A snapshot job that failed has already deleted it.
+            // Delete the abandoned rewrite's base file. If writing that file failed, it has already been deleted.
             ports.worker().execute(rewrite.base::remove);
         }
         if (writer.stage() == Stage.UNLISTED) {

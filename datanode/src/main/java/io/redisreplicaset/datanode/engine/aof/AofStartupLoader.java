@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 ///   yes          yes          AOF     appends to it
 ///   yes          no           RDB     writes the first base file (Redis would start empty)
 ///   no           no           RDB
-///   no           yes          RDB     but a member loads the AOF, saves an RDB and removes the AOF
+///   no           yes          RDB     in a replica set: loads the AOF instead, saves an RDB, removes the AOF
 /// ```
-/// A member's AOF is therefore never older than its RDB, whatever its settings have been. An unreadable file ends the
-/// process; if only memory is short, the node stays up and retries.
+/// In a replica set, a node's AOF is therefore never older than its RDB. An unreadable file ends the process. If the
+/// load only runs out of memory, the node stays up and retries.
 public final class AofStartupLoader implements EventLoopTask {
     private final AppendOnlyFile file;
     private final Environment env;
@@ -198,8 +198,8 @@ public final class AofStartupLoader implements EventLoopTask {
         file.ports.worker().await(file.writer.directory()::resume);
         file.writer.resume();
         file.rewrites.resumed();
-        // The last commit record guarantees that the AOF has every acknowledged write. If this process will acknowledge
-        // before fsync, first write a record without that guarantee, or the old one would be trusted after a crash.
+        // The AOF ends with a flag saying that it holds every acknowledged write. If this process will acknowledge
+        // writes before fsync, clear that flag on disk first. Otherwise it would be wrongly trusted after a crash.
         if (claimsComplete && !file.writer.history().vouches() && !file.writer.flush()) {
             throw new IOException(
                     "failed to record that writes may now be acknowledged before fsync: " + aofBuffer.writeError());
@@ -218,8 +218,8 @@ public final class AofStartupLoader implements EventLoopTask {
         file.writer.history(history);
     }
 
-    /// Used during startup, before replica set membership runs: gives the AOF writer the epoch that was loaded from
-    /// disk.
+    /// Gives the AOF writer the epoch (election term) that was loaded from disk. Used during startup, until the
+    /// node has rejoined its replica set.
     private final class AsLoaded implements AofHistory {
         @Override
         public Optional<ReplicationPosition> position() {
@@ -238,11 +238,11 @@ public final class AofStartupLoader implements EventLoopTask {
 
         @Override
         public void stored(AofCommitRecord lastCommit) {
-            // The fsynced position is reported again once membership has started.
+            // Nothing to do during startup. The fsynced offset is reported again once loading has finished.
         }
     }
 
-    /// Saves the RDB that replaces a member's AOF after `appendonly` was turned off.
+    /// Saves an RDB to replace the AOF, when a node in a replica set restarts with `appendonly` turned off.
     private final class ReplacementRdb implements SnapshotScheduler.User {
         private boolean hasJoined;
 

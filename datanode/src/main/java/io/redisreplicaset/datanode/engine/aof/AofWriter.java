@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 ///                           ^--------------it fails-----------'                                |
 ///                           '------data replaced; fsync failed; too many unwritten commands----'
 /// ```
-/// Writes are durable only in LISTED. In the other stages the directory keeps a complete older data set. A failed disk
-/// write is retried every second, and client writes are rejected meanwhile.
+/// Writes are durable only once the AOF manifest lists the current files (LISTED). Until then, the directory keeps a
+/// complete older data set. A failed disk write is retried every second, and client writes are rejected meanwhile.
 final class AofWriter {
     enum Stage {
         OFF,
@@ -42,7 +42,7 @@ final class AofWriter {
     /// The limit on bytes waiting for the disk; a small heap lowers it.
     private static final long MAX_WAITING_BYTES = 32 * 1024 * 1024;
 
-    /// A position in the AOF buffer, with its replication position if there is one.
+    /// A point in the AOF: the number of write requests so far, and the matching replication ID and offset, if any.
     private record Point(long position, @Nullable AofCommitRecord commitRecord) {
         static final Point NONE = new Point(-1, null);
     }
@@ -220,8 +220,8 @@ final class AofWriter {
         }
     }
 
-    /// Marks the AOF as durable. Called once the base file of the rewrite begun by [#split] is in the manifest, and
-    /// all later writes are fsynced.
+    /// Marks the AOF as durable at the end of a rewrite (see [#split]). By now the new base file is in the
+    /// manifest, and the writes made during the rewrite are fsynced.
     void rebased() {
         if (stage != Stage.OFF) {
             stage = Stage.LISTED;
@@ -332,7 +332,8 @@ final class AofWriter {
         if (stage == Stage.WITHOUT_BASE) {
             dropChanges();
         } else if (!aofBuffer.writeError().isEmpty() && aofBuffer.bytes() > 2 * bufferLimitBytes()) {
-            // Replicated writes and expiry cannot be rejected, so drop the growing buffer and rewrite the AOF.
+            // The disk is failing, but the buffer keeps growing because replicated writes and expiry cannot be
+            // rejected. Drop the buffer, and rewrite the AOF from memory later.
             awaitBase(aofBuffer.writeError());
         } else if (untilNextBatchNanos(nowNanos) == 0) {
             submitBatch(untilSyncNanos(nowNanos) == 0);
@@ -377,7 +378,8 @@ final class AofWriter {
         return Math.min(MAX_WAITING_BYTES, memoryUse.bufferLimits().valueBytes() / 4);
     }
 
-    /// Updates back-pressure from the disk's health, and releases the replies that need not wait any longer.
+    /// Decides from the disk's health whether new writes run, wait or fail. Also sends the replies that no longer
+    /// need to wait for the disk.
     void updateBackPressure(long nowNanos) {
         setHealth(DiskHealth.of(stage == Stage.OFF ? 0 : jobs.busyNanos(nowNanos), refusal));
         aofBuffer.stampsTime(env.settings().isOn(Directives.AOF_TIMESTAMPS));
@@ -399,8 +401,8 @@ final class AofWriter {
         aofBuffer.holdsReplies(false);
         aofBuffer.limitBytes(Long.MAX_VALUE);
         if (holdsForSync()) {
-            // Send the replies whose writes are fsynced, and disconnect the other waiting clients. Their replies would
-            // otherwise be released below, and acknowledge writes that are not on disk.
+            // Send the replies whose writes are fsynced. Disconnect the other waiting clients, so that none gets a
+            // success reply for a write that is not on disk.
             writePath.replyGate().journaled(synced.position);
             writePath.replyGate().dropUnjournaled();
         }

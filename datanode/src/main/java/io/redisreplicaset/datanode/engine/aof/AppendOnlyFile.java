@@ -222,8 +222,8 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             flush();
         }
         if (writesBase && ports.isMember && writer.isStuck()) {
-            // Appends are failing, so rewrite the AOF: startup prefers it to the final RDB, and a compact base file may
-            // still fit on the disk.
+            // Appending to the AOF is failing, so try a rewrite, whose smaller file may still fit on the disk. Saving
+            // an RDB is not enough, because the next startup loads the AOF.
             writer.awaitBase(writePath.aofBuffer().writeError());
         }
         if (writesBase && (writer.stage() == Stage.WITHOUT_BASE || writer.stage() == Stage.UNLISTED)) {

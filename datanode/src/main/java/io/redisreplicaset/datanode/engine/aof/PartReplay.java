@@ -165,7 +165,8 @@ final class PartReplay {
             reader.prefetch(prefetchHook);
             discarded.clear();
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
-            // SCRIPT commands can be skipped: Redis before 7.0 logged them, but also the full script for each call.
+            // Ignore a failed SCRIPT command. Redis before 7.0 wrote those to the AOF, but replay does not need them,
+            // because each script call was logged with its full source.
             if (failed != null
                     && (request.isTruncated()
                             || (!failed.isMessage() && !failed.name().startsWith("script|")))) {
@@ -186,10 +187,10 @@ final class PartReplay {
         }
     }
 
-    /// Handles a command that failed during replay. It may depend on writes that a script kept out of the AOF, so it is
-    /// skipped as in Redis.
+    /// Handles a command that failed during AOF replay. It is normally skipped, as in Redis, because it may depend
+    /// on writes that a script kept out of the AOF.
     ///
-    /// @throws Failure this node cannot execute the command, or must not diverge from the AOF
+    /// @throws Failure this node cannot execute the command, or is not allowed to skip commands
     private void handleFailure(UnappliedCommand failed, long offset) throws Failure {
         String what =
                 " command '" + failed.name() + "' reading the append only file " + part.name() + " at offset " + offset;

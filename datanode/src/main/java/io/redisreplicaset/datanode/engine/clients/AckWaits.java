@@ -12,9 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The clients blocked in WAIT and WAITAOF. Clients that need the same acknowledgements share a queue sorted by offset:
-/// if the first lacks replicas, all do. An event-loop iteration thus checks one client per queue, plus those that are
-/// done.
+/// The clients blocked in WAIT and WAITAOF.
+///
+/// Clients that ask for the same acknowledgements share a queue, sorted by the offset that they wait for. Checking a
+/// queue stops at the first client that must keep waiting for replicas, because all later ones must too.
 final class AckWaits {
     /// One client blocked in WAIT or WAITAOF.
     ///

@@ -114,7 +114,7 @@ public final class BlockedClients {
         return keyspace.database(databaseKey.database()).find(databaseKey.key().bytes()) != null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the same BlockReason instance means that the client is still blocked
+    @SuppressWarnings("ReferenceEquality") // a client that is still blocked keeps the same BlockReason object
     private void retry(Client client, BlockingKeys.DatabaseKey databaseKey) {
         deadlines.remove(client);
         BlockReason.ForKeys wait = client.retry(databaseKey.key());
@@ -144,9 +144,10 @@ public final class BlockedClients {
         client.running(reply);
     }
 
-    /// Sends the reply of a client that was blocked on keys, and schedules its remaining requests.
+    /// Sends the reply to a blocking command such as BLPOP, and schedules the client's remaining requests.
     ///
-    /// @param revealsData the reply depends on the data, and so waits until a quorum has all earlier writes
+    /// @param revealsData true if the reply depends on the data. It is then delayed until a quorum has all earlier
+    ///     writes
     private void end(Client client, boolean revealsData) {
         client.stopped();
         client.interacted(dispatcher.nowMillis());
@@ -154,11 +155,11 @@ public final class BlockedClients {
         writePath
                 .replyGate()
                 .pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
-        reply.clear(); // do not keep a large reply on the heap
+        reply.clear(); // frees the buffer if the reply was large
         if (client.isClosing()) {
             writePath.replyGate().closeAfterReplies(client);
         } else if (client.isBlocked()) {
-            parked.add(client); // now postponed for another reason, such as a pause
+            parked.add(client); // the client must now wait for something else, such as CLIENT PAUSE
         } else {
             unblocked.add(client);
         }

@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Hands clients off to the next master in a switchover, without closing their connections.
+/// Moves clients to the new master during a planned switchover, without closing their connections.
 ///
-/// A client qualifies if each of its requests is either answered or not yet started; the next master runs the latter. A
-/// client with a request in progress, or with state that only this node has, is disconnected.
+/// Requests that have not started yet run on the new master. A client is disconnected instead if it has a half-finished
+/// request, or state that cannot be moved, such as client tracking.
 public final class ClientHandoff {
-    /// Upper bounds on the RESP framing per argument, and on the spare capacity that the writer needs.
+    /// An upper bound on the bytes that RESP encoding adds to each argument.
     private static final int ARGUMENT_BYTES = 16;
 
     private static final int SPARE_BYTES = 64;
@@ -48,7 +48,7 @@ public final class ClientHandoff {
         this.node = node;
     }
 
-    /// Hands off every eligible client. The engine sees each handoff as a disconnect.
+    /// Moves every eligible client to the new master. This node then cleans up as if the client had disconnected.
     public void handOffAll() {
         Set<Long> redirectTargets = clientState.clients().all().stream()
                 .map(client -> Tracking.redirectOf(client.tracking()))
@@ -57,9 +57,10 @@ public final class ClientHandoff {
                 writePath.replyGate().transferable(writePath.stream().offset());
         List<Client> leaving = clientState.clients().all().stream()
                 .filter(client -> canHandOff(client) && !redirectTargets.contains(client.id()))
-                // Skip clients whose replies still wait for a quorum: this node can no longer confirm their writes.
+                // Do not move a client whose replies still wait for replica acks. This node is no longer master, so it
+                // cannot confirm those writes.
                 .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
-                // The next master accepts a few clients at a time, so idle ones go last.
+                // Move idle clients last, because the new master takes over only a few connections at a time.
                 .sorted(Comparator.comparing(ClientHandoff::isIdle))
                 .toList();
         int handedOff = 0;
@@ -78,7 +79,8 @@ public final class ClientHandoff {
     private static boolean canHandOff(Client client) {
         boolean hasNothingHalfDone = switch (client.blockReason()) {
             case null -> true;
-            // A MIGRATE that has transferred its keys and waits to delete them is half done.
+            // A client cannot move to the new master in the middle of MIGRATE, when its keys are sent but not yet
+            // deleted.
             case BlockReason.Postponed _ -> client.transferred() == null;
             case BlockReason.ForKeys _ -> true;
             case BlockReason.ForAcks _, BlockReason.ForTransfer _, BlockReason.ForDisk _, BlockReason.ForShutdown _ ->
@@ -115,16 +117,17 @@ public final class ClientHandoff {
             return Optional.empty();
         }
         RespWriter out = new RespWriter((int) size);
-        // Rewriting the timeout takes two more copies, so a huge command keeps its original timeout.
+        // Reduce a blocking command's timeout to the time remaining. Skip this for a huge command, because changing an
+        // argument copies the command twice.
         boolean shortens = deadlineNanos != Long.MAX_VALUE && size <= MAX_REWRITTEN_BYTES;
         out.request(shortens ? RemainingTimeout.apply(request, deadlineNanos - clock.nanos()) : request);
         return Optional.of(ByteBuffer.wrap(out.buffer(), 0, out.length()));
     }
 
-    /// Restores a handed-off client's session between two requests. On failure the client gets an error and is
-    /// disconnected.
+    /// Restores the session of a client that was moved here from the old master. Call between two requests. On
+    /// failure the client gets an error and is disconnected.
     ///
-    /// @param state the serialized session from a trusted member; empty for a client that has not been served yet
+    /// @param state the session as serialized by a trusted node; empty for a client that has not been served yet
     public void receive(Client client, byte[] state) {
         try {
             SerializedSession.restore(node, client, state, writePath.mastership());

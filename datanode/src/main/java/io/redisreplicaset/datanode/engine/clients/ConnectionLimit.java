@@ -15,24 +15,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Enforces `maxclients`, with extra slots reserved for peers and the coordinator. Otherwise applications that use up
-/// all connections would make a master look dead and cause repeated failovers.
+/// Enforces `maxclients`, with extra slots reserved for the operator and the other nodes. Without those slots,
+/// applications that use up all connections would make a master look dead and cause repeated failovers.
 ///
-/// An internal connection is recognized only once it authenticates. A connection over the limit may therefore send only
-/// `AUTH`, for at most one second, and then gets the usual error. If the reserved slots fill up, the oldest
-/// unidentified connection is rejected in favor of the new one.
+/// A connection over the limit has one second to prove with `AUTH` that it comes from the operator or a node. Otherwise
+/// it gets the usual error. If the reserved slots fill up, the oldest unidentified connection is rejected in favor of
+/// the new one.
 ///
-/// Connections that never authenticate cannot use up the slots either: the oldest are closed before the limit is
-/// reached.
+/// Near the limit, the oldest unauthenticated connections are closed, so that they cannot use up the slots either.
 public final class ConnectionLimit {
     public static final String REFUSAL = "ERR max number of clients reached";
 
-    /// Reserved slots: a heartbeat and a replication link per peer, plus two connections per coordinator.
+    /// Connections allowed beyond `maxclients`: two for each other node (heartbeat and replication), and two for
+    /// each operator instance.
     static final int RESERVED_SLOTS = 2 * IdentifierRules.MAX_PEERS + 10;
 
     static final long AUTH_TIMEOUT_MILLIS = 1000;
 
-    /// This many unauthenticated connections are always allowed, and further ones must leave this many slots free.
+    /// When only this many `maxclients` slots remain free, old unauthenticated connections are closed, provided
+    /// that there are more than this many of them.
     private static final int LOGIN_SLOTS = 32;
 
     private final Settings settings;
@@ -41,7 +42,7 @@ public final class ConnectionLimit {
     private final ClientState clientState;
     private final boolean isMember;
 
-    /// Connections over `maxclients` that have not authenticated as internal, oldest first.
+    /// Connections beyond `maxclients` that have not yet logged in as the operator or another node, oldest first.
     private final Set<Client> overLimitClients = new LinkedHashSet<>();
 
     public ConnectionLimit(Settings settings, Clock clock, NodeStats stats, ClientState clientState, boolean isMember) {
@@ -88,8 +89,8 @@ public final class ConnectionLimit {
         }
     }
 
-    /// Whether all slots reserved above `maxclients` are in use. The client count alone cannot show this, because
-    /// ordinary clients stay connected when `maxclients` is lowered.
+    /// Whether the extra connection slots for the operator and other nodes are all in use. The total client count
+    /// is not enough to tell, because ordinary clients can exceed `maxclients` after it is lowered.
     private boolean areReservedSlotsFull() {
         long all = settings.getLong(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
         return clientState.clients().size() >= all
@@ -144,7 +145,8 @@ public final class ConnectionLimit {
         connection.closeAfterFlush();
     }
 
-    /// Rejects connections over the limit that have not authenticated as internal within one second.
+    /// Rejects connections beyond `maxclients` that have not logged in as the operator or another node within one
+    /// second.
     public void refuseSilent() {
         long latest = clock.unixMillis() - AUTH_TIMEOUT_MILLIS;
         overLimitClients.removeIf(client -> {

@@ -31,7 +31,8 @@ public final class IdleClients {
                 || (client.isBlocked() && !client.waitsForReplies())
                 || client.isMonitor()
                 || client.isStatusWatcher()
-                // The operator and peers would treat a closed connection as a node failure.
+                // Keep idle connections from the operator and other nodes open. They would take a disconnect for a
+                // failure of this node.
                 || client.isControl()
                 || client.subscriptions().count() > 0;
     }

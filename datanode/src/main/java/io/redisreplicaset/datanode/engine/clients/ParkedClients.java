@@ -30,7 +30,8 @@ public final class ParkedClients {
 
         void answer(Client client, Consumer<RespWriter> answer);
 
-        /// Like `answer`, but safe while another client's requests are running.
+        /// Sends a reply to a waiting client. Unlike `answer`, it may be called while another client's requests
+        /// are running.
         void answerMeanwhile(Client client, Consumer<RespWriter> answer);
     }
 
@@ -45,10 +46,11 @@ public final class ParkedClients {
     private final UnblockedClients unblocked;
     private final AckWaits forAcks = new AckWaits();
 
-    /// Clients that wait for the end of a pause. They all resume together.
+    /// Clients that wait for a server-wide pause, such as CLIENT PAUSE, to end. They all resume together.
     private final Set<Client> paused = new LinkedHashSet<>();
 
-    /// Clients with short, individual waits, which are polled in each event-loop iteration.
+    /// Clients that wait briefly, for example for memory or a disk write. Each is checked in every event-loop
+    /// iteration.
     private final Set<Client> others = new LinkedHashSet<>();
 
     public ParkedClients(
@@ -103,10 +105,10 @@ public final class ParkedClients {
         }
     }
 
-    /// While a long script runs, answers coordinator commands whose disk write has finished, so that a failover can
-    /// proceed.
+    /// Answers the operator's commands that were waiting for a disk write. Called during a long script, so that the
+    /// script does not block a failover.
     ///
-    /// @param refusesClients also run the requests that wait for the script; most get `-BUSY`
+    /// @param refusesClients whether to also process the requests that wait for the script; most get `-BUSY`
     public void serveDuringScript(boolean refusesClients, long nowNanos) {
         for (Client client : List.copyOf(others)) {
             boolean isPromise = client.isControl() && client.blockReason() instanceof BlockReason.ForDisk;
@@ -159,8 +161,8 @@ public final class ParkedClients {
         return !pause.isPaused(clock.unixMillis()) && !admission.parks(nowNanos);
     }
 
-    /// Whether a request that waits for output space or memory became ready after [#serve(long)]. Nothing else would
-    /// wake the event loop for it.
+    /// Whether a request that was waiting for memory or output buffer space can now run. If so, the event loop must
+    /// call [#serve(long)] again instead of sleeping, because no I/O event would wake it.
     public boolean hasReadyClients() {
         if (others.isEmpty()) {
             return false;
@@ -246,7 +248,8 @@ public final class ParkedClients {
         removeAndUnpark(client);
         client.closeAfterReply();
         if (client.heldBytes() > 0) {
-            // Send no error: the client would mistake it for the first reply still held for the quorum.
+            // Disconnect without sending the error. An earlier reply is still unsent, so the client would take the
+            // error for that reply.
             replyGate.drop(client);
             return;
         }

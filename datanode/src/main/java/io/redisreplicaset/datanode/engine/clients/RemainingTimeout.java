@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
-/// Reduces a blocked command's timeout to the time remaining, for handoff to the next master.
+/// Reduces the timeout of a command such as BLPOP to the time remaining, when its client is moved to a new master.
 ///
 /// Client libraries set their socket timeout slightly above the command's. If the timeout restarted on the new master,
 /// they would close the connection before the reply arrived.

@@ -27,16 +27,20 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Serializes a client's session for handoff to the next master, as RESP arrays of field and value. Queued commands
-/// follow the field `multi`. See `docs/node-protocol.md`.
+/// Serializes a client's session (user, database, subscriptions and so on), so that a new master can take the client
+/// over.
+///
+/// Each field is a RESP array of name and value. The commands of an open transaction follow the field `multi`. See
+/// `docs/node-protocol.md`.
 final class SerializedSession {
     private final ServerContext node;
     private final Client client;
 
-    /// The old master's replication offset at the time of the handoff.
+    /// The old master's replication offset when it passed this client to the new master.
     private long leftAtOffset;
 
-    // Messages that the old master had not yet released, and the replication id and offset that they depend on.
+    // Pub/Sub messages that the old master had not yet sent to this client. They may be sent only if this node has the
+    // writes up to `heldOffset` of `heldReplicationId`.
     private final List<byte[]> held = new ArrayList<>();
     private String heldReplicationId = "";
     private long heldOffset;
@@ -46,8 +50,10 @@ final class SerializedSession {
         this.client = client;
     }
 
-    /// @param held null if no output is held for the client
-    /// @return the serialized session; empty if it is too large
+    /// Serializes the client's session.
+    ///
+    /// @param held the Pub/Sub messages not yet sent to the client; null if there are none
+    /// @return empty if the session is too large
     static Optional<byte[]> of(
             Client client, ReplicationStream stream, Mastership mastership, @Nullable HeldAnnouncements held) {
         RespWriter out = new RespWriter(256, Connection.MAX_STATE_BYTES);
@@ -105,7 +111,8 @@ final class SerializedSession {
         out.request(name.getBytes(StandardCharsets.US_ASCII), value);
     }
 
-    /// Restores the session in `state` on a new client, and sends the Pub/Sub messages missed during the handoff.
+    /// Restores the session of a client that was moved here from the old master, and sends the Pub/Sub messages
+    /// that it missed during the move.
     ///
     /// @throws ErrorReply the session cannot be restored, and the client must be disconnected
     static void restore(ServerContext node, Client client, byte[] state, Mastership mastership) {
@@ -123,8 +130,8 @@ final class SerializedSession {
             throw new ErrorReply("ERR session state is malformed: " + broken.getMessage());
         }
         if (client.lastWriteOffset() > mastership.startOffset()) {
-            // The client's last write did not reach this master. Disconnect it, or it would not notice the loss, and
-            // its WAIT would count acks of unrelated writes.
+            // The client's last write was lost in the change of master. Disconnect the client so that it notices.
+            // Otherwise a later WAIT could wrongly report that write as replicated.
             throw new ErrorReply("ERR the client's last write did not reach the new master");
         }
         if (!restored.held.isEmpty()
@@ -190,7 +197,7 @@ final class SerializedSession {
         return line.asLong(1);
     }
 
-    /// Looks up an enabled ACL user. The replica set's internal user is never returned.
+    /// Looks up an enabled ACL user. It never returns the internal user with which nodes log in to each other.
     private User user(String name) {
         User user = node.access().users().find(name);
         if (user == null || !user.rules().isOn()) {
@@ -206,7 +213,8 @@ final class SerializedSession {
                 .orElseThrow(() -> new ErrorReply("ERR reply: expected on, off, skip-next or skipping, got " + word));
     }
 
-    /// WATCH is not tracked during a handoff, so the next EXEC fails and the client retries as after any conflict.
+    /// Makes the next EXEC fail if the client used WATCH on the old master, because the keys may have changed
+    /// unnoticed while the client was moved. The client retries as after any conflict.
     private void watch(boolean hasWatched) {
         if (hasWatched) {
             client.watched().touch();

@@ -64,8 +64,10 @@ public final class Admission {
         this.evictIfNeeded = evictIfNeeded;
     }
 
-    /// @param servesDuringScript a script is in progress, so eviction is skipped: it could delete the script's keys and
-    ///     split its propagated writes
+    /// Checks that the command may run now.
+    ///
+    /// @param servesDuringScript true if another client's script is running. Eviction is then skipped, because it
+    ///     could delete that script's keys and replicate its writes in two parts
     /// @throws ErrorReply the command may not run
     void admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript, long nowNanos) {
         CommandSpec spec = flags.spec();
@@ -125,13 +127,13 @@ public final class Admission {
             throw ErrorReply.loading();
         }
         if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
-            client.lastCommand(spec); // so that the log line about this error names the command
+            client.lastCommand(spec); // recorded so that the error log can name the command
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
     }
 
-    /// Whether this is a command such as SUBSCRIBE. These get the same size limit as collection writes, because
-    /// storing and echoing a channel name copies it on the heap several times.
+    /// Whether this is a command such as SUBSCRIBE. Their arguments have a size limit, because each channel name is
+    /// copied on the heap several times.
     private static boolean subscribes(CommandSpec spec) {
         return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
     }
@@ -180,7 +182,8 @@ public final class Admission {
         }
     }
 
-    /// The heap needed to copy the arguments: once for replication or subscribers, and once more to encode elements.
+    /// The heap needed for copies of the request's arguments. Replication takes one copy. Collection commands such
+    /// as LPUSH, and Pub/Sub commands, take a second.
     private static long heapForCopies(CommandSpec spec, Request request) {
         boolean isCopiedTwice = COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB);
         return isCopiedTwice ? 2 * request.heapBytes() : request.heapBytes();
@@ -257,9 +260,11 @@ public final class Admission {
         return writePath.mastership().isNew(nowNanos) && lacksGoodReplicas();
     }
 
-    /// Checks that the replica set allows a script's write. A script cannot wait, so a write that would normally be
-    /// postponed is rejected. A switchover pause is exempt: it began after the script, and the operator waits for
-    /// the script.
+    /// Checks that this node may accept a write from a script. A script cannot wait, so a write that would normally
+    /// be delayed is rejected.
+    ///
+    /// The write is still allowed during the pause for a planned switchover, because the operator waits for a
+    /// running script to finish.
     ///
     /// @throws ErrorReply this node does not accept writes now
     void requireOpenSet(long nowNanos) {
@@ -291,17 +296,18 @@ public final class Admission {
         return hadMemory;
     }
 
-    /// Replicated commands skip all checks, so only data commands and framing such as MULTI are accepted from the
-    /// upstream, and no admin commands or commands with a deferred reply.
+    /// Rejects commands that do not belong in a replication stream, such as admin commands. Replicated commands
+    /// skip all other checks, so only data commands and helpers such as MULTI are allowed.
     private static void requireReplicable(EffectiveFlags flags) {
         if (!flags.isData() && !flags.has(CommandFlag.STREAM_FRAMING)) {
             throw new ErrorReply("ERR '" + flags.spec().name() + "' is not allowed in the replication stream");
         }
     }
 
-    /// Whether to postpone the command: for a change of master, a brief load, or lagging replicas or AOF writes.
+    /// Whether the command must wait. Commands wait during a change of master, during a short RDB load, and while
+    /// the replicas or the AOF are too far behind.
     ///
-    /// @throws ErrorReply the command is rejected instead of postponed
+    /// @throws ErrorReply the command is rejected instead
     boolean isParked(Client client, EffectiveFlags flags, long nowNanos) {
         if (waitsThroughLoad(client) && needsEndOfLoad(flags)) {
             return true;
@@ -344,15 +350,15 @@ public final class Admission {
         };
     }
 
-    /// Whether this node was just promoted and no quorum has acknowledged any of its stream yet. Scripts are
-    /// postponed until then, or a retried endless script could block the master before any replica has synced.
-    /// Their replies would wait for the quorum anyway.
+    /// Whether this newly promoted master still awaits its first acknowledgement from a quorum. Scripts are delayed
+    /// until then, because an endless script could block the master before any replica has synced. The delay costs
+    /// nothing, since their replies would wait for the quorum anyway.
     private boolean awaitsFirstCommit(long nowNanos) {
         return writePath.mastership().isNew(nowNanos) && writePath.replyGate().hasCommittedNothing();
     }
 
-    /// Whether requests that were postponed by a change of master, an RDB load, or lagging replicas or AOF writes
-    /// must keep waiting.
+    /// Whether delayed requests must keep waiting. They wait during a change of master, during a short RDB load,
+    /// and while the replicas or the AOF are too far behind.
     public boolean parks(long nowNanos) {
         if (aofBuffer.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
             return true;

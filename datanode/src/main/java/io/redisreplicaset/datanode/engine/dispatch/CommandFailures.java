@@ -103,8 +103,8 @@ public final class CommandFailures {
         }
     }
 
-    /// Handles a command that changed data and then failed, which is a bug in its handler. Propagating it would make
-    /// replicas apply all of it, so they are forced into a full sync instead.
+    /// Handles a command that failed after making part of its changes, which is a bug. Replicas would run the whole
+    /// command and end up with different data, so they are forced into a full sync instead.
     private void failedHalfway(Invocation in, String error) {
         in.propagateNothing();
         if (node.replication().producesStream()) {

@@ -12,16 +12,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Kills a command on a replica set member just before the busy timeout would cause a failover.
+/// Kills a slow command just before it has blocked the node long enough to cause a failover.
 ///
-/// A data node cannot vote during a command other than a script. A client that retried a very slow one on the next
-/// master would therefore leave the set without a majority. Commands whose cost can far exceed the size of their data
-/// call [Invocation#spend] while they have changed nothing, and are killed there.
+/// A node that is stuck in a command (scripts aside) cannot vote. If the client retried the command on the new master,
+/// the replica set would lose its majority.
+///
+/// Commands that can be very slow even on little data call [Invocation#spend] before they change anything, and are
+/// killed in that call.
 public final class CommandTimeLimit {
     /// The clock is read once per this many steps of work.
     private static final int STEPS_PER_CHECK = 4096;
 
-    /// How long a command may run after an earlier call of it was killed.
+    /// After a command was killed for running too long, further calls of that command get this shorter time limit
+    /// for a while.
     private static final long RETRY_MILLIS = 100;
 
     private record Culprit(String command, boolean isFromScript) {}
@@ -32,7 +35,8 @@ public final class CommandTimeLimit {
     private final boolean isMember;
     private final long limitMillis;
 
-    /// The end of the shorter limit for each killed command. Bounded by the size of the command table.
+    /// A command that was killed for running too long gets a shorter time limit for a while. This maps each such
+    /// command to the end of that period, so the number of commands bounds its size.
     private final Map<Culprit, Long> restrictedUntilNanos = new HashMap<>();
 
     private long steps;

@@ -53,7 +53,7 @@ public final class Dispatcher {
     private final ScriptYield scriptYield;
     private final RequestProgress progress;
 
-    /// The reusable invocation for commands that a script calls.
+    /// The reusable execution context for commands that a script calls.
     private final Invocation scripted;
 
     private Burst burst;
@@ -66,10 +66,10 @@ public final class Dispatcher {
 
     /// The state of the current batch of pipelined requests. Requests served during a script get a separate instance.
     private final class Burst {
-        /// The invocation for the top-level request.
+        /// The execution context for a command that the client sent directly, outside EXEC or a script.
         final Invocation invocation = newInvocation();
 
-        /// The invocation for commands that EXEC runs.
+        /// The execution context for the queued commands that EXEC runs.
         final Invocation nested = newInvocation();
 
         final MutedReplies muted = new MutedReplies(memoryLimits);
@@ -239,9 +239,9 @@ public final class Dispatcher {
         burst.muted.answer(client, reply, answer);
     }
 
-    /// The condition that an admitted request must wait for; null if it can run now.
+    /// Returns what the request must wait for, such as the end of a pause; null if it can run now.
     ///
-    /// @throws ErrorReply a script is running
+    /// @throws ErrorReply -BUSY, if a long script is running
     private BlockReason.@Nullable Until postponement(Client client, EffectiveFlags flags, Request request) {
         CommandSpec spec = flags.spec();
         if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec) && !client.isControl()) {
@@ -341,7 +341,8 @@ public final class Dispatcher {
     private void call(
             Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
         client.lastCommand(spec);
-        // Each queued command gets here separately, so EXEC's combined flags are not needed.
+        // Record whether the command accesses keys. This covers transactions too, because EXEC calls this method for
+        // each queued command.
         burst.touchedData |= spec.isData();
         CommandHandler handler = command.handler();
         if (handler == null) {
@@ -381,8 +382,8 @@ public final class Dispatcher {
     }
 
     /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
-    /// client will be disconnected anyway. Writes always finish, and later push messages are not subject to this
-    /// cap.
+    /// client will be disconnected anyway. A write is never aborted. The size check ends with the command, so it
+    /// does not affect later Pub/Sub messages.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
         boolean mayAbort =
                 in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(reply);
@@ -422,8 +423,8 @@ public final class Dispatcher {
             if (!scriptYield.isActive() && (in.dirty() > 0 || propagation.hasGathered())) {
                 progress.changed();
             }
-            // On a writable replica, keys written by its own clients must expire locally. The WRITE check excludes
-            // PFCOUNT, which only updates its cached cardinality.
+            // A writable replica must itself expire the keys that its own clients write, because the master does not
+            // know them. PFCOUNT does not count as a write here: it only updates a cached count.
             if (in.dirty() > 0
                     && spec.has(CommandFlag.WRITE)
                     && node.replication().isReplica()) {
@@ -458,7 +459,7 @@ public final class Dispatcher {
         for (Transaction.Queued queued : transaction.commands()) {
             scriptYield.requireMayChange();
             if (queued.spec().has(CommandFlag.CHANGES_ROLE)) {
-                // Propagate the earlier writes before the role changes.
+                // This command may change the node's role, so first replicate the transaction's earlier writes.
                 propagation.commit(false);
             }
             int mark = exec.reply().length();
@@ -481,7 +482,7 @@ public final class Dispatcher {
             dirty += burst.nested.dirty();
         }
         exec.changed(dirty);
-        // The queued commands were propagated individually.
+        // Do not replicate EXEC itself: each queued write has already been buffered for replication.
         exec.propagateNothing();
         node.stats().dirty -= dirty;
     }

@@ -46,10 +46,11 @@ final class MutedReplies {
             case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
             case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
         }
-        muted.clear(); // do not keep a large reply on the heap
+        muted.clear(); // frees the buffer if the reply was large
     }
 
-    /// Copies the muted reply to the real output. It may be a whole EXEC reply, so it can overflow the buffer.
+    /// Sends a reply that was going to be discarded, because the request ran CLIENT REPLY ON. It can be a large
+    /// EXEC reply, so it may overflow the output buffer.
     private void passOn(int bytes, RespWriter reply) {
         try {
             reply.raw(muted.buffer(), 0, bytes);

@@ -1,17 +1,14 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
-/// Decides the outcome of a request whose master is demoted while it runs. That can happen only when a long script
-/// yields to other connections, including the coordinator's.
+/// Decides what happens to a running request when this master is demoted. That is possible only during a long script,
+/// which pauses now and then to serve other connections, including the operator's.
 ///
 /// ```
-///                     writes
-///      untouched ───────────────► changed ──────► is propagated and answered
-///          │                         │
-///          │ demoted                 │ demoted
-///          ▼                         ▼
-///   its first write gets      finishes its writes, since half a script must not be replicated;
-///   -READONLY                 the next master may lack them, so its client is closed without a reply
+///   not demoted                      the request is replicated and answered as usual
+///   demoted before its first write   that write gets -READONLY
+///   demoted after its first write    it finishes, because half a script must not be replicated
 /// ```
+/// In the last case the new master may lack the writes, so the client is disconnected without a reply.
 final class RequestProgress {
     private boolean hasChanged;
     private boolean isDeposed;

@@ -12,20 +12,23 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The script calls that were killed for running too long. The same call is refused for a while, so that a client that
-/// retries it cannot keep the main thread busy.
+/// Temporarily bans script calls that were killed for running too long, so that a retrying client cannot keep the main
+/// thread busy.
 ///
-/// One bad argument must not lock out a script's other callers, but a retry often differs by a timestamp or an ID. So
-/// every call of the script is refused once it has cost a failover, or has been killed again with other arguments.
-/// The period grows with each further kill, so expired entries are kept.
+/// At first only calls with the same arguments are banned, so that the script's other callers are unaffected. But
+/// retries often differ by a timestamp or an ID. The whole script is therefore banned if it is killed again with other
+/// arguments, or if it causes a failover.
+///
+/// Expired bans are remembered, because each new ban lasts longer.
 final class ScriptQuarantine {
-    /// A killed call is rejected for this multiple of its running time.
+    /// A script call that was killed for running too long is banned for this many times as long as it ran.
     static final int FACTOR = 10;
 
-    /// The maximum number of quarantined calls; the oldest is dropped first.
+    /// The maximum number of banned script calls to remember; the oldest is dropped first.
     static final int MAX_CALLS = 128;
 
-    /// A script's ban is 4 times longer for each earlier ban that it has served, counting at most this many.
+    /// A script that keeps timing out is banned 4 times longer each time. The ban stops growing after this many
+    /// increases.
     private static final int MAX_ESCALATIONS = 4;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -41,13 +44,14 @@ final class ScriptQuarantine {
 
     private final Deque<Entry> entries = new ArrayDeque<>();
 
-    /// A script that was recently killed after earlier scripts of its transaction had used up most of the time.
+    /// A script that recently timed out but may not be at fault, because earlier scripts in the same transaction
+    /// had used most of the time limit.
     private @Nullable Entry suspect;
 
-    /// Records that a script was killed after earlier scripts in its transaction had used most of the time limit.
-    /// Once can be bad luck; twice means that the transaction is being retried.
+    /// Records a script that timed out because earlier scripts in its transaction had used most of the time limit.
+    /// It is banned only the second time, which shows that a client is retrying the transaction.
     ///
-    /// @return whether the script should be quarantined
+    /// @return whether the script should be banned
     boolean isRepeatedSuspect(ScriptCode code, long ranNanos, long nowNanos) {
         if (suspect == null || nowNanos >= suspect.untilNanos) {
             suspect = new Entry(code, "", false, nowNanos + FACTOR * ranNanos);
@@ -58,7 +62,10 @@ final class ScriptQuarantine {
         return isRepeated;
     }
 
-    /// @param causedFailover the script had written, and ended because another data node replaced this master
+    /// Temporarily bans a script call that was killed for running too long.
+    ///
+    /// @param causedFailover true if the script had written data and kept running until another node replaced this
+    ///     master
     void add(
             ScriptCode code,
             List<byte[]> keys,

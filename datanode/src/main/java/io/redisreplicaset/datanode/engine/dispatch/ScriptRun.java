@@ -98,7 +98,7 @@ final class ScriptRun implements ScriptHost {
         return caller;
     }
 
-    /// Lets this script call DEBUG, which scripts normally cannot.
+    /// Allows this script to call DEBUG, which is normally forbidden in scripts.
     void allowDebug() {
         mayDebug = true;
     }
@@ -133,7 +133,8 @@ final class ScriptRun implements ScriptHost {
         client.protocol(reply.protocol());
         lastCommandEndNanos = dispatcher.runForScript(client, command, request, reply);
         if (spec.has(CommandFlag.READONLY)) {
-            // Client tracking uses the script's declared keys, since the caller does not know which keys it read.
+            // For client-side caching, track the keys passed in KEYS. The client does not know which keys the script
+            // actually read.
             clientState.invalidations().recordRead(caller, in.spec(), in.request());
         }
     }
@@ -209,7 +210,8 @@ final class ScriptRun implements ScriptHost {
             // failover.
             return;
         }
-        // Replicated writes always go to the AOF too, so that replicas need no full sync after a restart from it.
+        // A write that goes to the replicas always goes to the AOF too. Otherwise the replicas would need a full sync
+        // after this node restarts from its AOF.
         boolean isInFile = toFile || toReplicas;
         propagation.suppress(!toReplicas, !isInFile);
     }

@@ -15,15 +15,16 @@ import io.redisreplicaset.datanode.script.ScriptKilledException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Supervises the running script: lets the event loop run in the middle of a long one, and kills it.
+/// Supervises the running script. During a long one, it lets the event loop serve other connections, and kills the
+/// script if necessary.
 ///
 /// ```
-///   UNDISTURBED --a member: half the detection timeout--> HOLDS_CLIENTS    the set is served, clients wait
-///        |                                                      |
-///        '---------------busy-reply-threshold-------------------'--> REFUSES_CLIENTS    clients get -BUSY
+///   UNDISTURBED       at first: nothing else runs
+///   HOLDS_CLIENTS     in a replica set, after half the failure detection timeout:
+///                     the operator and other nodes are served, and clients wait
+///   REFUSES_CLIENTS   after busy-reply-threshold: clients get -BUSY
 /// ```
-/// [BusyLimits] decides when a member kills a script. SIGTERM ends a script on any data node, and
-/// `SHUTDOWN NOSAVE` does the same on a member.
+/// SIGTERM ends a script on any node. In a replica set, so do `SHUTDOWN NOSAVE` and the limits in [BusyLimits].
 public final class ScriptWatch {
     private static final long SERVE_EVERY_NANOS = 1_000_000;
 
@@ -108,8 +109,8 @@ public final class ScriptWatch {
         return kill == BusyLimits.Kill.REPLACED;
     }
 
-    /// If the last script was killed because its request ran too long, the combined running time of that request's
-    /// scripts; otherwise 0.
+    /// The total running time of the current request's scripts (a transaction can have several), if the last one
+    /// was killed for a timeout. Otherwise 0.
     long excessiveRequestNanos() {
         if (kill == null) {
             return 0;
@@ -155,8 +156,8 @@ public final class ScriptWatch {
         }
     }
 
-    /// Waits for the master's lease before a script's first write, since a script cannot be postponed like a plain
-    /// write.
+    /// Before a script's first write, waits until heartbeats have renewed this master's lease (its time-limited
+    /// right to accept writes). A plain write would be queued instead, but a running script cannot be.
     ///
     /// @return the time after the wait
     long awaitLease(ScriptRun run) {
@@ -170,7 +171,7 @@ public final class ScriptWatch {
 
     private void serve(ScriptRun run, Phase next, long nowNanos) {
         if (phase == Phase.UNDISTURBED) {
-            // The requests that the caller has pipelined run after the script.
+            // Stop reading from the script's client, so that its pipelined requests run only after the script.
             run.caller().connection().readMore(false, StopReason.LONG_SCRIPT);
             busy.countFrom(requestBeganNanos);
         }
@@ -195,8 +196,9 @@ public final class ScriptWatch {
                 : limits.killReason(ranMillis, run.hasWritten(), member.memberState(nowNanos));
     }
 
-    /// Whether a pending shutdown kills the script. One that has written gets `shutdown-timeout` to finish. After half
-    /// of that a master resigns, so that the failover discards the partial writes.
+    /// Whether the script must be killed because the server is shutting down. A script that has written data gets
+    /// `shutdown-timeout` to finish. Halfway through that time the master steps down, so that a failover discards
+    /// the script's partial writes.
     private boolean isEndedBySignal(ScriptRun run, long ranMillis, long nowNanos) {
         if (ranMillis < SHORT_SCRIPT_MILLIS || !process.isShutdownPending()) {
             signalledNanos = NOT_SIGNALLED;

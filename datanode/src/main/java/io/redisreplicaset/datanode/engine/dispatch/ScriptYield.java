@@ -8,13 +8,13 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import java.util.function.Consumer;
 
-/// Re-entry into the dispatcher during a long script. The script yields from time to time, and the main thread serves
-/// other connections on top of the script's stack.
+/// Lets a long script pause from time to time, so that the main thread can serve other connections. The event loop then
+/// runs as a nested call inside the script.
 ///
 /// ```
 ///   READING <--> BETWEEN_ITERATIONS <--> YIELDED
 /// ```
-/// A Netty event loop cannot be run from inside its own read, so a script starts only between two iterations.
+/// Netty does not allow that nested call during a socket read, so scripts start only between two event-loop iterations.
 public final class ScriptYield {
     private enum Phase {
         READING,
@@ -31,7 +31,8 @@ public final class ScriptYield {
     /// True while other clients wait for the running script, instead of getting `-BUSY`.
     private boolean holdsClients;
 
-    /// @param inSeparateBurst runs other clients' requests without disturbing the dispatcher's state for the script
+    /// @param inSeparateBurst runs other clients' requests while a script is paused, then restores the dispatcher's
+    ///     state
     ScriptYield(ReplicationControl replication, Propagation propagation, Consumer<Runnable> inSeparateBurst) {
         this.replication = replication;
         this.propagation = propagation;
@@ -52,7 +53,8 @@ public final class ScriptYield {
         return phase == Phase.YIELDED;
     }
 
-    /// The progress of the top-level request. While a script yields, that is still the script's request.
+    /// Tracks whether the current request has written, and whether this master was demoted meanwhile. While a
+    /// script pauses to serve other clients, it still describes the script's request.
     RequestProgress progress() {
         return progress;
     }
@@ -61,8 +63,8 @@ public final class ScriptYield {
         holdsClients = holds;
     }
 
-    /// Whether a request must wait for the running script. Until `busy-reply-threshold` all do, except logins and
-    /// internal traffic.
+    /// Whether a request must wait for the running script. Requests wait until the script reaches
+    /// `busy-reply-threshold`. Logins and requests from the operator or other nodes are exempt.
     boolean holds(Client client, CommandSpec spec) {
         if (!isActive() || !holdsClients || client.isReplica() || client.isUpstream()) {
             return false;
@@ -85,7 +87,8 @@ public final class ScriptYield {
         }
     }
 
-    /// If this master was demoted during the request, lets the request continue only if it has already written.
+    /// Stops a request from starting to write after this master was demoted. A request that has already written may
+    /// finish.
     ///
     /// @throws ErrorReply the master was demoted before the request's first write
     void requireMayChange() {

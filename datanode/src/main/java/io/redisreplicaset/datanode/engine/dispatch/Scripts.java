@@ -149,7 +149,7 @@ public final class Scripts implements ScriptControl, InfoSource {
                         code, keys, arguments, watch.causedFailover(), excessiveNanos, nowNanos + excessiveNanos);
             }
             propagation.suppress(false, false);
-            // The script's commands were propagated individually.
+            // Do not replicate the script call itself: each of its writes has already been buffered for replication.
             in.propagateNothing();
         }
     }
@@ -159,8 +159,9 @@ public final class Scripts implements ScriptControl, InfoSource {
         mayDebug = wanted;
     }
 
-    /// Checks a script's shebang flags against the node's state; a script without flags is checked per command. The
-    /// dispatcher has checked them already, but a function may have been replaced since.
+    /// Checks that the script's shebang flags, such as `allow-oom`, let it run now. This repeats the dispatcher's
+    /// check, because a function may have been replaced since then. A script without flags is checked at each
+    /// command instead.
     private void requireAllowed(ScriptCode code, boolean isReader) {
         boolean mayWrite = code.isDeclared() && !code.has(ScriptFlag.NO_WRITES);
         if (mayWrite && !code.has(ScriptFlag.ALLOW_OOM) && !admission.hadMemory()) {

@@ -6,7 +6,8 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 
 /// Schedules the active expire cycle: on each tick, and between ticks while expired keys remain.
 public final class ActiveExpireCycle {
-    /// The cycle interval while expired keys remain, which gives [Expiry#sweep] 1/4 of the time by default.
+    /// How often active expiry ([Expiry#sweep]) runs while expired keys remain. By default a run takes up to 1 ms,
+    /// so 1/4 of the main thread's time.
     private static final long EVERY_NANOS = 4_000_000;
 
     private final Clock clock;

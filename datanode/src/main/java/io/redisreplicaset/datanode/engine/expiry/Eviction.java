@@ -31,7 +31,8 @@ public final class Eviction {
     /// The number of keys evicted between clock checks.
     private static final int KEYS_PER_BATCH = 16;
 
-    /// Background eviction pauses when the unsent replication stream exceeds the backlog size by this much.
+    /// Background eviction pauses when the data not yet sent to replicas exceeds the replication backlog size by
+    /// this many bytes.
     private static final long MAX_UNSENT_BYTES = 1 << 20;
 
     private final MemoryUse use;
@@ -112,9 +113,10 @@ public final class Eviction {
         return hasMemory;
     }
 
-    /// Whether [#evictIfNeeded] ran out of time and should continue immediately. It does not during a load, or while
-    /// replicas lag behind the deletions and risk a disconnect. A write that waits for eviction takes priority over
-    /// the replicas.
+    /// Whether [#evictIfNeeded] ran out of time and should be called again immediately.
+    ///
+    /// Eviction pauses while data is loading. It also pauses while replicas lag, because more DELs could get them
+    /// disconnected. That second pause is skipped if a write is waiting for memory.
     public boolean hasPendingWork() {
         return isBehind
                 && (stream.allocatedBytes() <= stream.capacityBytes() + MAX_UNSENT_BYTES || throttle.hasHeldWrite())

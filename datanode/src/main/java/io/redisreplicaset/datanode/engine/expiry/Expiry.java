@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A writable replica actively expires the keys and hashes that its own clients wrote: see [StoredKey#expiresLocally].
 public final class Expiry implements KeyLookup, InfoSource {
-    /// Each active expiry round checks this many keys of a database sequentially, and as many at random.
+    /// Each round of active expiry checks this many keys in scan order, plus the same number of random keys.
     private static final int KEYS_PER_ROUND = 20;
 
     /// The maximum number of hash fields that active expiry deletes in one batch.
@@ -56,8 +56,8 @@ public final class Expiry implements KeyLookup, InfoSource {
     /// Why a command looks a key up.
     private enum Lookup {
         READ,
-        /// A read that feeds a write, as in SORT. All expired hash fields are deleted, so that replicas read the same
-        /// input.
+        /// A write command reads the key as input, as SORT with STORE does. All expired hash fields are deleted
+        /// first, so that replicas compute the same result.
         SOURCE_OF_WRITE,
         WRITE
     }
@@ -78,7 +78,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     private final int[] keyCursors;
     private final int[] hashCursors;
 
-    /// Counters for the current active expire cycle.
+    /// The number of keys checked in the current active expire cycle.
     private int keysChecked;
 
     private int keysExpired;
@@ -169,9 +169,11 @@ public final class Expiry implements KeyLookup, InfoSource {
 
     /// Whether a lookup deletes an expired key instead of only hiding it.
     ///
-    /// A write's target is always deleted, even on a writable replica, so that the new value does not inherit the
-    /// old TTL. A propagated write also deletes the keys that it only reads, even if writes closed during a script,
-    /// because a replica or AOF replay would otherwise see them. A read deletes only within its propagation budget.
+    /// - A key that is being written is always deleted, even on a writable replica, so that the new value does not
+    ///   inherit the old TTL.
+    /// - A key that a write command only reads is deleted whenever that command goes to replicas or the AOF. They
+    ///   would otherwise still see the key.
+    /// - A read command deletes the key only if there is buffer space to replicate the DEL.
     private boolean deletesFor(Invocation in, Lookup lookup) {
         if (in.spec().has(CommandFlag.WRITE)) {
             return lookup == Lookup.WRITE
@@ -203,14 +205,15 @@ public final class Expiry implements KeyLookup, InfoSource {
         return isLiving;
     }
 
-    /// Whether the request may delete more expired data on lookup. Each deletion is buffered for replication, and
-    /// most of that buffer is kept for the request's own writes.
+    /// Whether the request may delete more of the expired keys that it finds. The amount is limited because each
+    /// DEL takes replication buffer space, which the request needs for its own writes.
     private boolean hasLazyExpiryBudget(Invocation in) {
         return propagation.gatheredBytes() < MAX_LAZY_EXPIRY_BYTES && in.node().heapBudgetBytes() > 0;
     }
 
-    /// Fails a SORT that meets more expired data than it can propagate; other writes are bounded by their request size.
-    /// SORT has written nothing yet, and the deletions remain, so a retry makes progress.
+    /// Fails a SORT that finds so many expired keys that their DELs do not fit in the replication buffer. A retry
+    /// is safe and gets further: SORT has stored nothing yet, and the keys stay deleted. Other writes need no
+    /// check, because they touch only the keys that they name.
     private static void requireBudget(Invocation in, Lookup lookup) {
         if (lookup == Lookup.SOURCE_OF_WRITE && in.node().heapBudgetBytes() < 0) {
             throw new ErrorReply("OOM '" + in.spec().name()
@@ -295,10 +298,10 @@ public final class Expiry implements KeyLookup, InfoSource {
         return isOver;
     }
 
-    /// Checks some keys sequentially, so that every key is eventually visited, and as many at random, because keys
-    /// written together expire together and may be far from the cursor.
+    /// Runs one round of active expiry. It checks some keys in order, so that every key is eventually visited. It
+    /// also checks random keys, to find clusters of expired keys far from the scan position.
     ///
-    /// @param cursors the cursor for each database
+    /// @param cursors the scan position in each database
     /// @param removal deletes an expired key or its expired fields, and returns whether it deleted anything
     private int sweepRound(ExpiryIndex keys, int[] cursors, int database, Predicate<StoredKey> removal) {
         int removed = 0;

@@ -11,7 +11,7 @@ public final class MemoryReclaimer {
     /// The time budget for freeing memory, per event-loop iteration.
     private static final long SLICE_NANOS = 500_000;
 
-    /// Fragmentation is tolerated up to 1/10 of the used memory plus `TOLERATED_BYTES`.
+    /// Defragmentation starts once the wasted memory exceeds `TOLERATED_BYTES` plus 1/10 of the used memory.
     private static final int TOLERATED_DIVISOR = 10;
 
     private static final long TOLERATED_BYTES = 16L << 20;
@@ -63,8 +63,8 @@ public final class MemoryReclaimer {
         }
     }
 
-    /// Whether there is memory to free or defragment. False during a snapshot, because freed memory would count
-    /// against the snapshot's budget, and copy-on-write needs the free pages.
+    /// Whether there is memory to free or defragment. Always false while a snapshot is being written: freeing
+    /// values would add to its copy-on-write memory, and it needs the free pages for its copies.
     boolean hasWork() {
         return !keyspace.memory().hasSnapshot()
                 && (isFreeing() || keyspace.memory().needsPurge());

@@ -43,7 +43,7 @@ public final class ServerDeletions {
         this.events = clientState.events();
     }
 
-    /// Whether optional deletions must pause, because too many earlier ones are still buffered on the heap for the AOF.
+    /// Whether active expiry and eviction must pause, because too much data is still waiting to be written to the AOF.
     boolean waitForDisk() {
         return aofBuffer.bytes() > use.bufferLimits().valueBytes() / 2;
     }

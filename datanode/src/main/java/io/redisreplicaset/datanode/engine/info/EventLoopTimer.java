@@ -9,8 +9,8 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 /// GC pauses and page faults count, but waiting for a CPU does not. If clients stall for longer than this figure, the
 /// machine is overloaded, not the data node.
 public final class EventLoopTimer {
-    /// How long a sample of the main thread's CPU run-queue wait is reused. The reported iteration time may be too
-    /// low by this much.
+    /// How long to cache the OS counter of time that the main thread spent waiting for a CPU. The caching can make
+    /// a reported iteration time too low by up to this much.
     private static final long READING_LASTS_NANOS = 2_000_000;
 
     private final Clock clock;

@@ -133,7 +133,7 @@ public final class InfoReport {
                 case "cluster" -> lines.add("cluster_enabled", 0);
                 case "keyspace" -> keyspace(lines);
                 default -> {
-                    // The other sections are filled entirely by the sources below.
+                    // The remaining INFO sections get all their lines from the `sources` loop below.
                 }
             }
             sources.forEach(source -> source.describe(section, lines));

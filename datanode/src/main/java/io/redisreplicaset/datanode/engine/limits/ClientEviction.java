@@ -118,7 +118,7 @@ public final class ClientEviction implements MemoryPressure.Clients {
                 && env.clock().unixMillis() - client.lastInteractionMillis() > STALLED_UPLOAD_MILLIS;
     }
 
-    /// Whether the client may be evicted. Coordinator, peer and upstream connections are exempt.
+    /// Whether the client may be evicted. Connections to the operator and to other nodes never are.
     private static boolean isEvictable(Client client) {
         return client.kind() == Client.Kind.NORMAL
                 && !client.isNoEvict()

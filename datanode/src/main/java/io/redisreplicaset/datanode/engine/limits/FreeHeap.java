@@ -4,9 +4,9 @@ import java.util.function.LongSupplier;
 
 /// Checks whether a large allocation currently fits in the Java heap.
 ///
-/// Pending requests, replies, propagation, scripts and snapshots each have a limit, but the limits overcommit the heap,
-/// since two are rarely reached together. If they are, the later allocation is rejected, because running out of heap
-/// ends the process.
+/// Requests, replies, replication buffers, scripts and snapshots each have their own limit. Those limits add up to more
+/// than the heap, because they are rarely reached together. When they are, this check rejects the allocation, since
+/// running out of heap would end the process.
 public final class FreeHeap {
     /// Allocations up to this size are not checked: they fit in the reserved part of the heap.
     public static final int LARGE_BYTES = 1 << 20;
@@ -45,9 +45,9 @@ public final class FreeHeap {
         return isFree(bytes);
     }
 
-    /// Whether the heap has space for `bytes` of client requests. Small sizes are checked too, since they add up.
-    /// After a GC that freed too little, they trigger no other for one second, because thousands may be rejected in
-    /// a row.
+    /// Whether the heap has space for `bytes` of client requests. Small requests are checked too, since they add
+    /// up. If a GC frees too little, small requests trigger no further GC for one second, because thousands of them
+    /// may follow.
     public boolean hasForRequests(long bytes, long nowNanos) {
         if (bytes > LARGE_BYTES) {
             return has(bytes);

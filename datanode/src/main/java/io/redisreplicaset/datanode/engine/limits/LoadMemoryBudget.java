@@ -9,7 +9,8 @@ import java.util.Locale;
 /// @param hardLimitBytes the largest data set that the process can safely hold: a load may exceed `maxmemory`, as in
 ///     Redis
 public record LoadMemoryBudget(long usedBytes, long maxBytes, long hardLimitBytes) {
-    /// Whether `bytes` fit alongside the current data within `maxmemory`, which leaves snapshots their headroom.
+    /// Whether `bytes` of new data and the current data together fit within `maxmemory`. The memory above that
+    /// limit stays free for snapshots.
     public boolean fitsAlongside(long bytes) {
         return bytes <= maxBytes - usedBytes;
     }

@@ -42,11 +42,12 @@ public record MemoryBudget(
     /// The memory limit must be at least 1.2 times `maxmemory` plus this fixed overhead.
     private static final long FIXED_BYTES = 160 * MIB;
 
-    /// A command may exceed `maxmemory` by 1/16 of the limit, which is more than the largest value.
+    /// A running command may exceed `maxmemory` by 1/16 of the process's memory limit. That is enough for the
+    /// largest allowed value.
     private static final int OVERSHOOT_DIVISOR = 16;
 
-    /// Outside a container, this much of the machine's memory is set aside, in addition to the Java heap and
-    /// network buffers, when computing the default `maxmemory`.
+    /// A fixed reserve that is subtracted from the machine's memory to compute the default `maxmemory` outside a
+    /// container. The Java heap and network buffers are subtracted separately.
     private static final long MACHINE_RESERVE_BYTES = 96 * MIB;
 
     private static final long MAX_MARGIN_BYTES = 8 * MIB;
@@ -70,7 +71,7 @@ public record MemoryBudget(
                 limit, isContainer, usable, usable - LOADER_BYTES, ceiling, maxData, Math.min(maxData, defaultData));
     }
 
-    /// A budget for the store alone, with nothing set aside for the process.
+    /// A budget in which all `bytes` are available for keys and values, with nothing reserved for the JVM.
     public static MemoryBudget ofStore(long bytes) {
         return new MemoryBudget(bytes, false, bytes, bytes, bytes / 8 * 7, bytes / 4 * 3, bytes / 4 * 3);
     }
@@ -89,12 +90,13 @@ public record MemoryBudget(
         return limitBytes - usableBytes;
     }
 
-    /// Memory that is kept free for the small allocations between two measurements.
+    /// A safety margin that is kept free for small allocations, which go unnoticed until memory use is next measured.
     long marginBytes() {
         return Math.min(MAX_MARGIN_BYTES, usableBytes / 20);
     }
 
-    /// With less free memory than this, garbage is reclaimed and writers wait for it.
+    /// When free memory falls below this level, the node frees deleted values and runs a GC. Client writes wait
+    /// meanwhile.
     long lowWaterBytes() {
         return marginBytes() + usableBytes / 32;
     }

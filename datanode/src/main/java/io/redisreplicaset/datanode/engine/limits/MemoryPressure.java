@@ -9,26 +9,26 @@ import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the process within its [MemoryBudget]. Large allocations ask here first, and everything else is measured every
-/// millisecond. When memory runs short it is recovered in this order, each step only if those before were not enough:
+/// Keeps the process within its [MemoryBudget]. Large allocations are checked in advance, and total use is measured
+/// every millisecond. When memory runs short, these steps run in order until enough is free:
 ///
-/// 1. Free deleted values and collect garbage. Meanwhile the [WriteThrottle] holds writers back.
-/// 2. Close the clients with large buffers.
-/// 3. End the running snapshot, which is retried later.
+/// 1. Free deleted values and run a GC. Meanwhile the [WriteThrottle] delays writes.
+/// 2. Disconnect the clients with large buffers.
+/// 3. Abort the running snapshot, which is retried later.
 /// 4. Disconnect the replicas that are furthest behind.
-/// 5. Close the clients with small buffers.
-/// 6. Evict keys or refuse writes below `maxmemory`.
+/// 5. Disconnect the clients with small buffers.
+/// 6. Evict keys or reject writes, even though `maxmemory` is not reached.
 ///
-/// A client's own request causes only steps 1 and 3, a large argument also closes stuck clients, and then it is
-/// refused. The replication stream and a load outrank clients, and cause all steps but the last.
+/// A client request may trigger only steps 1 and 3 before it is rejected. If it has a large argument, stalled clients
+/// are disconnected too. Replication and data loading matter more, and may trigger steps 1 to 5.
 public final class MemoryPressure implements Memory.Guard {
     private static final long MEASURE_NANOS = 1_000_000;
 
-    /// An allocation of this size or more must leave the memory budget's safety margin free; a smaller one may use it.
+    /// Allocations of at least this size must leave a safety margin of memory free. Smaller ones may use that margin.
     private static final long LARGE_BYTES = 256 * 1024;
 
-    /// Clients with buffers of this size are disconnected first when memory is short. It exceeds the input that a
-    /// well-behaved client can accumulate while the [WriteThrottle] delays it.
+    /// When memory is short, clients whose buffers reach this size are disconnected first. A normal client stays
+    /// below it, even while the [WriteThrottle] delays its requests.
     private static final long LARGE_CLIENT_BYTES = 2L * Connection.MAX_BYTES_AHEAD;
 
     private static final long SMALL_CLIENT_BYTES = 16 * 1024;
@@ -46,8 +46,8 @@ public final class MemoryPressure implements Memory.Guard {
         /// @return whether any client was disconnected
         boolean closeLargest(long wantedBytes, long minBytes);
 
-        /// Like `closeLargest`, but only for clients with at least `minBytes` of unread output or a stalled large
-        /// upload.
+        /// Disconnects stalled clients, largest first, until `wantedBytes` are freed. A client is stalled if it
+        /// has `minBytes` of unread output, or has stopped in the middle of sending a large request.
         default boolean closeLargestStuck(long wantedBytes, long minBytes) {
             return false;
         }
@@ -76,7 +76,8 @@ public final class MemoryPressure implements Memory.Guard {
         this.nextDefragNanos = clock.nanos();
     }
 
-    /// @param outranksClients whether the current allocation is for the replication stream or a load
+    /// @param outranksClients whether the node is applying replicated writes or loading data. Clients may be
+    ///     disconnected to free memory for that work
     public void connect(Clients closer, BooleanSupplier outranksClients) {
         clients = closer;
         isApplyingOrLoading = outranksClients;
@@ -88,7 +89,8 @@ public final class MemoryPressure implements Memory.Guard {
         dropLaggingReplica = dropper;
     }
 
-    /// Measures and recovers memory if that is due. Must be called between commands.
+    /// Measures memory use, at most once per millisecond, and frees memory if it is short. Must be called between
+    /// commands.
     public void poll(long nowNanos) {
         if (nowNanos - nextMeasureNanos < 0) {
             return;
@@ -114,8 +116,8 @@ public final class MemoryPressure implements Memory.Guard {
         return isPlentiful(bytes) || (isApplyingOrLoading.getAsBoolean() ? recover(bytes) : obtainForClient(bytes));
     }
 
-    /// Whether the data set may grow by `moreBytes`. Replicated writes are exempt, since the master has checked them,
-    /// and loads have a higher limit.
+    /// Whether the data set may grow by `moreBytes`. Always true for replicated writes, which the master has
+    /// already checked, and while loading an RDB or AOF, which has its own higher limit.
     public boolean isWithinCeiling(long moreBytes) {
         return memory.compactedBytes() + moreBytes <= use.budget().ceilingBytes() || isApplyingOrLoading.getAsBoolean();
     }
@@ -135,15 +137,16 @@ public final class MemoryPressure implements Memory.Guard {
         return heap.has(bytes) && reserve(bytes);
     }
 
-    /// How much of `wantedBytes` a command may allocate on the heap without another check. Garbage and the running
-    /// snapshot's memory count as reclaimable.
+    /// How much of `wantedBytes` a command may allocate on the heap without another check. Memory that could be
+    /// freed by a GC or by aborting the running snapshot counts as available.
     long obtainableBytes(long wantedBytes) {
         long obtainable =
                 use.freeBytes() + memory.heldBySnapshot() + use.process().reclaimableBytes();
         return Math.min(wantedBytes, Math.max(obtainable, use.budget().marginBytes()));
     }
 
-    /// How much of `offeredBytes` a script may allocate before it asks again; 0 if not even `wantedBytes`.
+    /// Returns how much memory a script may allocate before it must ask again: at least `wantedBytes` and at most
+    /// `offeredBytes`. Returns 0 if `wantedBytes` are not available.
     public long grantToScript(long wantedBytes, long offeredBytes) {
         use.measure();
         return offeredBytes >= wantedBytes && reserve(wantedBytes)
@@ -158,8 +161,8 @@ public final class MemoryPressure implements Memory.Guard {
             return null;
         }
         SharedBytes bytes = allocateForClient(length);
-        // If memory is short, disconnect clients that have stopped reading or uploading, and retry. Their buffers could
-        // otherwise block all large writes without ever exhausting the budget.
+        // If the allocation failed, disconnect stalled clients and retry. Their buffers can leave too little memory for
+        // any large write, yet not so little that the regular cleanup disconnects them.
         return bytes == null && clients.closeLargestStuck(length, LARGE_CLIENT_BYTES) && reclaim(length, true)
                 ? allocateForClient(length)
                 : bytes;
@@ -182,8 +185,8 @@ public final class MemoryPressure implements Memory.Guard {
         if (isForced) {
             nextForcedNanos = clock.nanos() + FORCED_PAUSE_NANOS;
         }
-        // As a last resort, abort the running snapshot. A large request may not abort one that is already a retry, or a
-        // series of them could keep every full sync from finishing.
+        // As a last resort, abort the running snapshot to free its memory. A snapshot that is being retried is not
+        // aborted for a large request, because repeated large requests could then prevent every full sync.
         return reclaim(wanted, isForced) || (!(isLarge && memory.isSnapshotRetry()) && endSnapshotFor(wanted));
     }
 
@@ -218,7 +221,7 @@ public final class MemoryPressure implements Memory.Guard {
 
     private boolean obtainForStream(long bytes) {
         long wanted = bytes + use.budget().marginBytes();
-        // Defragment again after recovery, which may have aborted a snapshot that blocked the first attempt.
+        // Defragmentation is tried twice: it cannot run during a snapshot, and `recover` may abort that snapshot.
         return reclaim(wanted, true) || defragment(wanted) || recover(wanted) || defragment(wanted) || isFree(bytes);
     }
 
@@ -260,7 +263,8 @@ public final class MemoryPressure implements Memory.Guard {
         return use.freeBytes() + memory.heldBySnapshot() >= bytes && repeat(this::endSnapshot, bytes);
     }
 
-    /// Aborts the running snapshot, unless it holds almost no memory, so that an overfull data node can still save.
+    /// Aborts the running snapshot to free its copy-on-write memory. A snapshot that uses almost none keeps
+    /// running, so that a node that is out of memory can still save.
     private boolean endSnapshot() {
         boolean helps = memory.heldBySnapshot() >= LARGE_BYTES;
         if (helps) {
@@ -277,7 +281,7 @@ public final class MemoryPressure implements Memory.Guard {
         return isFree(bytes);
     }
 
-    /// Whether the last measurement shows enough free memory to skip measuring again.
+    /// Whether so much memory was free at the last measurement that `bytes` can be allocated without measuring again.
     private boolean isPlentiful(long bytes) {
         return use.freeBytes() - memory.idleBytes() >= bytes + use.budget().lowWaterBytes();
     }

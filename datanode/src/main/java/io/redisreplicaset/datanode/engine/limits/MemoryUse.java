@@ -15,8 +15,8 @@ import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import java.util.OptionalLong;
 
-/// Accounts for memory twice: `used_memory` against `maxmemory`, as in Redis, and the whole process against its
-/// [MemoryBudget].
+/// Tracks memory use against two limits: `used_memory` against `maxmemory`, as in Redis, and the whole process's memory
+/// against its [MemoryBudget].
 public final class MemoryUse {
     private final Settings settings;
     private final Memory memory;
@@ -26,7 +26,8 @@ public final class MemoryUse {
     private MemoryBudget budget;
     private ProcessMemory process = ProcessMemory.NONE;
 
-    /// [ProcessMemory#usedBytes] at the last measurement, plus what was reserved since.
+    /// The memory used for everything except keys and values: the last measurement ([ProcessMemory#usedBytes]),
+    /// plus allocations announced since then.
     private long processBytes;
 
     private boolean isFull;
@@ -59,8 +60,8 @@ public final class MemoryUse {
         return budget;
     }
 
-    /// The normal limit on the defragmented size of the data set: the largest safe `maxmemory`, plus 1% of the
-    /// memory limit for unused capacity at the end of large values.
+    /// The normal size limit for the data set, not counting fragmentation. It is the largest safe `maxmemory` plus
+    /// 1% of the memory limit. The 1% covers space that large values have allocated but not filled.
     private long usualCompactedBytes() {
         return budget.maxDataBytes() + budget.limitBytes() / 100;
     }
@@ -81,8 +82,8 @@ public final class MemoryUse {
         return Math.min(maxOf(memory.capacity()), budget.maxMemoryFor(maxMemory));
     }
 
-    /// Records the `maxmemory` configured for the whole replica set. Full syncs are checked against it even if
-    /// CONFIG SET has lowered this node's value.
+    /// Records the `maxmemory` configured for the whole replica set. An incoming full sync is checked against this
+    /// value, even if CONFIG SET has lowered `maxmemory` on this node.
     public void configuredMaxMemory(long maxMemory) {
         configuredMaxMemory = OptionalLong.of(maxMemory);
     }
@@ -91,7 +92,8 @@ public final class MemoryUse {
         return bufferLimits;
     }
 
-    /// The largest `maxmemory` for an address space of this capacity, leaving 1/4 for fragmentation and copy-on-write.
+    /// The largest `maxmemory` that an allocator of `capacity` bytes supports. 1/4 is left for fragmentation and
+    /// copy-on-write.
     public static long maxOf(long capacity) {
         return capacity / 4 * 3;
     }
@@ -107,7 +109,8 @@ public final class MemoryUse {
         budget(budget);
     }
 
-    /// `used_memory`. Replica output beyond the backlog size is excluded, because evicting keys would only add to it.
+    /// The `used_memory` of INFO. Data buffered for lagging replicas beyond the backlog size does not count.
+    /// Otherwise it would trigger evictions, whose DELs would grow that buffer further.
     public long usedBytes() {
         return memory.usedBytes() + Math.min(stream.allocatedBytes(), stream.capacityBytes()) + clientBytes;
     }
@@ -138,7 +141,7 @@ public final class MemoryUse {
                 || memory.compactedBytes() > maxCompactedBytes - maxCompactedBytes / 100;
     }
 
-    /// Records the outcome of an attempt to get below `maxmemory`.
+    /// Records whether eviction failed to bring memory use below `maxmemory`.
     public void full(boolean hasFailed) {
         isFull = hasFailed;
     }
@@ -165,18 +168,19 @@ public final class MemoryUse {
         clients.all().forEach(client -> recount(client, false));
     }
 
-    /// Whether keys must be evicted or writes rejected. Unused capacity in large values counts too, since
-    /// defragmentation cannot free it.
+    /// Whether memory use is so high that keys must be evicted or writes rejected. Space that large values have
+    /// allocated but not filled counts as used, since defragmentation cannot free it.
     public boolean isOverLimit() {
         return usedBytes() > maxBytes || memory.compactedBytes() > maxCompactedBytes;
     }
 
-    /// What is left of the budget; negative if it is exceeded. Free pages that the store still holds count as free.
+    /// How much more memory the process may use; negative if it is over its limit. Empty pages that the allocator
+    /// has not yet returned to the OS count as free.
     public long freeBytes() {
         return budget.usableBytes() - memory.takenBytes() - processBytes;
     }
 
-    /// Counts memory outside the store that is about to be allocated, until the next [#measure].
+    /// Counts an upcoming heap or buffer allocation as used memory, until the next [#measure] reads the real usage.
     void reserved(long bytes) {
         processBytes += bytes;
     }
@@ -191,19 +195,20 @@ public final class MemoryUse {
         }
     }
 
-    /// Lowers the data limit to the memory that the rest of the process leaves free. It rises again as that usage
-    /// falls.
+    /// Temporarily lowers the size limit of the data set, because the Java heap and buffers use too much memory.
+    /// The limit rises again as they shrink.
     void lowerDataLimit() {
         maxCompactedBytes = affordableDataBytes();
     }
 
-    /// The data size that fits beside the process's other memory. The low-water mark is subtracted twice: once to
-    /// stay free, and once for unavoidable fragmentation.
+    /// The largest data set that fits, given the memory that the rest of the process uses now. It leaves two
+    /// reserves of `lowWaterBytes` each: one stays free, and one covers unavoidable fragmentation.
     private long affordableDataBytes() {
         return Math.min(usualCompactedBytes(), budget.usableBytes() - processBytes - 2 * budget.lowWaterBytes());
     }
 
-    /// Whether fragmentation takes more than 1/3 of the memory that would be free without it.
+    /// Whether defragmentation is urgent: the memory lost to fragmentation is more than half as large as the free
+    /// memory.
     public boolean isDefragUrgent() {
         long fragmented = memory.takenBytes() - memory.compactedBytes() - memory.detachedBytes();
         return fragmented * 2 > freeBytes();
@@ -254,7 +259,8 @@ public final class MemoryUse {
         peakBytes = Math.max(peakBytes, usedBytes());
     }
 
-    /// Updates the client total, the peak and the full flag. Call periodically, after flushing output.
+    /// Refreshes the total client memory, the peak memory use, and the out-of-memory flag. Call periodically, after
+    /// flushing client output.
     public void sample() {
         recountClients();
         notePeak();

@@ -10,20 +10,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Limits the total size of client output, both held for a quorum and not yet read. The replication stream shares the
-/// same buffer pool, and the node exits if it cannot append to the stream.
+/// Limits the total size of all unsent client output, including replies that wait for replica acks. Without a limit,
+/// clients could exhaust the buffer pool that replication also uses, which would end the process.
 ///
-/// A client with much pending output is first throttled by postponing its next request. If that is not enough, the
-/// largest clients are disconnected.
+/// A client with much unsent output first has its next request delayed. If that is not enough, the clients with the
+/// most output are disconnected.
 public final class OutputBufferBudget {
-    /// A client is throttled once its output exceeds both 1/64 of the budget and [ReplyGate#MAX_HELD_BYTES_PER_CLIENT].
+    /// A client's requests are delayed once its unread output exceeds 1/64 of the limit for all clients. Output up
+    /// to [ReplyGate#MAX_HELD_BYTES_PER_CLIENT] is always allowed.
     private static final int CLIENT_DIVISOR = 64;
 
-    /// All clients are throttled once replies held for a quorum exceed 1/4 of the budget.
+    /// All reads and writes are delayed once the replies that wait for replica acks fill 1/4 of the total output limit.
     private static final int HELD_DIVISOR = 4;
 
-    /// When total client output exceeds the budget, clients are disconnected until 1/16 of it is free, so that the
-    /// next reply does not trigger another scan of all clients.
+    /// When total client output exceeds its limit, clients are disconnected until it is 1/16 below the limit. That
+    /// margin keeps the next reply from triggering another scan of all clients.
     private static final int SPARE_DIVISOR = 16;
 
     private static final int SMALL_REPLY_BYTES = 1024;
@@ -48,9 +49,10 @@ public final class OutputBufferBudget {
         this.maxBytes = maxBytes;
     }
 
-    /// Whether the client's next request must wait for output to drain.
+    /// Whether the client's next request must wait because too much output is still unsent.
     ///
-    /// @param touchesData the request's reply would also be held for a quorum
+    /// @param touchesData true if the request reads or writes keys, so that its reply would have to wait for
+    ///     replica acks
     public boolean postpones(Client client, boolean touchesData) {
         if (gate.heldBytes() > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
                 && (client.heldBytes() > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
@@ -59,17 +61,17 @@ public final class OutputBufferBudget {
         }
         Connection connection = client.connection();
         long unread = connection.pendingBytes();
-        // Many clients read only after writing their whole pipeline, so throttling those would deadlock. Subscribers
-        // are exempt too, because only their next request can stop their messages.
+        // Delay a client that is not reading its replies, with two exceptions. A client that is still sending a long
+        // pipeline may read only afterwards, so it would deadlock. A subscriber must still be able to unsubscribe.
         return unread > ReplyGate.MAX_HELD_BYTES_PER_CLIENT
                 && unread > maxBytes.getAsLong() / CLIENT_DIVISOR
                 && connection.inputBytes() <= Connection.MAX_BYTES_AHEAD
                 && client.subscriptions().count() == 0;
     }
 
-    /// Reserves buffer space for a reply. This may disconnect any client, including the receiver.
+    /// Reserves output buffer space for a reply. To make space it may disconnect any client, even `receiver`.
     ///
-    /// @param replyBytes excludes large values that are sent directly from the store
+    /// @param replyBytes the bytes to buffer. Large values do not count, because they are sent without copying
     public void reserveOutput(Client receiver, int replyBytes) {
         keepWithinCap(receiver, replyBytes);
         if (replyBytes > SMALL_REPLY_BYTES && !pressure.reserve(replyBytes) && receiver.isOrdinary()) {
@@ -97,7 +99,8 @@ public final class OutputBufferBudget {
             estimatedBytes -= share.bytes;
             lingeringBytes += share.client.connection().pendingBytes();
         }
-        // I/O threads free a closed connection's buffers asynchronously, so a large reply cannot use that space yet.
+        // Keep counting the buffers of the clients that were just disconnected, because I/O threads free them only
+        // later.
         estimatedBytes += lingeringBytes;
         if (estimatedBytes > max + max / SPARE_DIVISOR && replyBytes > SMALL_REPLY_BYTES) {
             close(new Share(receiver, replyBytes), max);

@@ -19,9 +19,9 @@ public final class PropagationBudget {
         this.propagation = propagation;
     }
 
-    /// Checks the propagation budget before a script or transaction writes again.
+    /// Checks that a script or transaction has memory left to buffer another write for the replicas and the AOF.
     ///
-    /// @throws ErrorReply its earlier writes have used up the budget
+    /// @throws ErrorReply its earlier writes have used up that memory
     public void require() {
         if (remainingBytes() < 0) {
             throw HeapBudget.tooManyChanges();

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /// Limits the Java heap that scripts may use, so that a script fails before heap exhaustion ends the process.
 public final class ScriptHeap {
-    /// With less than 1/3 of the heap free, a GC runs before the free space is trusted.
+    /// If less than 1/3 of the heap appears free, run a GC first to find out how much really is.
     private static final int GC_THRESHOLD_DIVISOR = 3;
 
     /// 1/6 of the heap is reserved for the rest of the server.
@@ -28,7 +28,7 @@ public final class ScriptHeap {
     /// Whether the running script has been granted memory.
     private boolean hasGranted;
 
-    /// Whether the script was denied memory after an earlier grant, so it may have filled the heap itself.
+    /// Whether the running script may have filled the heap: it got memory at first, and was denied more later.
     private boolean isFilledByScript;
 
     public ScriptHeap(Runtime runtime, Clock clock) {
@@ -75,7 +75,8 @@ public final class ScriptHeap {
         isFilledByScript = false;
     }
 
-    /// During the backoff, allows a GC only if `wanted` does not fit now but would have fit after the last GC.
+    /// Whether a GC may run now. Within a second of the last GC, another runs only if it is likely to help:
+    /// `wanted` bytes do not fit now, but did fit right after that GC.
     private boolean mayCollect(long present, long wanted) {
         boolean isRecent = hasCollected && nanos.getAsLong() - collectedNanos < PAUSE_NANOS;
         return !isRecent || (!has(present, wanted) && has(freeOnceCollected, wanted));

@@ -27,13 +27,15 @@ public final class WriteThrottle {
         hasHeldWrite = false;
     }
 
-    /// Whether a write was held since the last round of eviction.
+    /// Whether a client write has had to wait for memory since the last round of eviction.
     public boolean hasHeldWrite() {
         return hasHeldWrite;
     }
 
-    /// @param bytes writes wait while the running snapshot holds more than this
-    /// @param alsoForStream the replication stream waits too
+    /// Sets how much copy-on-write memory the running snapshot may use before client writes must wait.
+    ///
+    /// @param bytes the limit
+    /// @param alsoForStream whether writes replicated from the master must wait too
     public void allowCopyOnWrite(long bytes, boolean alsoForStream) {
         copyOnWriteAllowance = bytes;
         includesStream = alsoForStream;
@@ -47,8 +49,8 @@ public final class WriteThrottle {
         return includesStream && waitsForSnapshot();
     }
 
-    /// Whether the write must wait for memory to be freed. A large write waits until a second one of its size would
-    /// fit, because the next request is received before it can be throttled.
+    /// Whether the write must wait for memory to be freed. It waits until another request of the same size would
+    /// also fit, because the client's next request takes memory as soon as it is received.
     public boolean holds(Request request) {
         if (waitsForSnapshot()) {
             return true;

@@ -56,7 +56,8 @@ public final class PsyncHandler {
             throw new ErrorReply("ERR Filtered replica requires EOF capability");
         }
         boolean bySync = in.count() < PSYNC_ARGUMENTS;
-        // SYNC and rdb-only clients are tools that print or save the data, so hash field TTLs cannot harm them.
+        // Skip the check for hash field TTL support if the client uses SYNC or wants only an RDB. Such tools just print
+        // or save the data.
         peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
         if (roster.isTooOld(peer)) {
             // On NOMASTERLINK every Redis version logs the message, keeps its data and retries a second later.

@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Handles REPLCONF: a replica's address and capabilities before PSYNC, and its acknowledgements afterwards.
 public final class ReplconfHandler {
-    /// Well above the maximum length of a DNS name.
+    /// The maximum length of a replica's announced address. Any DNS name is much shorter.
     private static final int MAX_ADDRESS_LENGTH = 1024;
 
     private static final int MEMBER_ACK_ARGUMENTS = 5;
@@ -57,10 +57,12 @@ public final class ReplconfHandler {
         /// The replica acknowledged the replication stream up to `offset`.
         void acked(ReplicaPeer peer, long offset);
 
-        /// A member acknowledged `offset`: either this replica or one chained behind it.
+        /// Called when node `nodeId` of the replica set acknowledges `offset`. That node is either `peer` or
+        /// one of its sub-replicas.
         void memberAcked(ReplicaPeer peer, String nodeId, long epoch, long offset);
 
-        /// The replica, or one behind it, holds messages until `offset` is committed.
+        /// Called when a replica asks to be notified once a quorum has `offset`. Until then, it or its
+        /// sub-replicas delay Pub/Sub messages.
         void awaitsCommit(ReplicaPeer peer, long offset);
 
         /// The upstream requested an acknowledgement (GETACK).
@@ -69,9 +71,9 @@ public final class ReplconfHandler {
         /// A direct or chained replica sent a probe to detect a replication cycle.
         void probed(String probe);
 
-        /// A replica set member sent its handshake.
+        /// Called when a replica identifies itself as a node of the replica set, with `REPLCONF replicaset`.
         ///
-        /// @return the whole reply
+        /// @return the reply, including its leading `+` or `-`
         String onHello(ReplicaPeer peer, ReplicaHello hello);
     }
 
@@ -171,8 +173,8 @@ public final class ReplconfHandler {
     }
 
     private static void handleHello(Invocation in, int index, ReplicaPeer peer, Effects effects) {
-        // Reply NOPERM, not ERR: on ERR the replica would assume a standalone server, and replicate without epoch
-        // checks.
+        // Reject with NOPERM rather than ERR. A replica takes ERR to mean that this is a plain Redis server, and would
+        // replicate from it without checking for an outdated master.
         if (in.node().membership().isMember() && !isFromANode(in)) {
             throw new ErrorReply("NOPERM REPLCONF replicaset is for the nodes of the set");
         }
@@ -201,7 +203,8 @@ public final class ReplconfHandler {
         boolean isWellFormed = in.count() == MEMBER_ACK_ARGUMENTS
                 && in.request().isLong(index + 2)
                 && in.request().isLong(index + 3);
-        // Only authenticated members may ack, or a write that no member holds could count toward the quorum.
+        // Accept acks only from authenticated nodes of the replica set. Otherwise an outside client could fake the
+        // write quorum.
         if (in.client().isReplica() && isFromANode(in) && isWellFormed) {
             effects.memberAcked(
                     peer,

@@ -13,16 +13,17 @@ import io.redisreplicaset.datanode.replication.master.OutputLimitWatch;
 import io.redisreplicaset.datanode.replication.master.ReplicaPacing;
 import java.util.List;
 
-/// Slows the writers of a `Quorum` master before its replicas reach their output buffer limit. Only members of the set
-/// count: a redis-server or a backup slows no writer.
+/// Slows client writes so that lagging replicas do not reach their output buffer limit. Only nodes of the replica set
+/// count, not external replicas or backup tools.
 ///
-/// An `Async` master slows them only for a member that it has dropped, whose full sync would otherwise loop.
+/// With `Quorum` durability this always applies. With `Async` it applies only after a replica was disconnected for
+/// lagging, because its full sync would otherwise fail over and over.
 final class ReplicaBackPressure {
-    /// Writes that await a quorum may fill 1/4 of the replica output buffer limit, because the one write that
-    /// crosses this threshold may take another 1/2.
+    /// New writes wait once unacknowledged ones fill 1/4 of the replica output buffer limit. The threshold is low
+    /// because a single large write can add another 1/2.
     private static final int WINDOW_DIVISOR = 4;
 
-    /// Represents "no limit" without overflowing when added to an offset.
+    /// Stands for "no limit". Unlike `Long.MAX_VALUE`, it can be added to a replication offset without overflow.
     private static final long MAX_LIMIT_BYTES = 1L << 50;
 
     private static final long PACE_CHECK_NANOS = 5_000_000;
@@ -61,8 +62,8 @@ final class ReplicaBackPressure {
         for (int i = 0; i < replicas.size(); i++) {
             pace = Math.min(pace, paceFor(replicas.get(i), threshold, hard, nowNanos));
         }
-        // Count unacknowledged bytes from the quorum's offset, or from the promotion offset on a new master that has no
-        // quorum yet.
+        // Unacknowledged writes begin after the last offset that a quorum has acknowledged. A new master without any
+        // acks counts from the offset at which it was promoted.
         long base = isQuorum
                 ? Math.max(commitOffset, writePath.mastership().succession().previousEnd())
                 : writePath.stream().offset();
@@ -104,14 +105,14 @@ final class ReplicaBackPressure {
         }
     }
 
-    /// Whether this replica is exempt from the soft output buffer limit. It is while it resyncs after an overflow:
-    /// writers are throttled to let that full sync finish, and the soft limit would abort it.
+    /// Whether to ignore the soft output buffer limit for this replica. True while the replica resyncs after
+    /// overflowing its buffer. Client writes are slowed instead, so that this full sync can finish.
     boolean waivesSoftLimit(ReplicaPeer peer, long nowNanos) {
         return peer.hello != null && pacing.isRetrying(peer.hello.nodeId(), nowNanos);
     }
 
-    /// Nanoseconds until rate-limited writers must be rechecked. Writers that wait for a quorum need no timer,
-    /// because the next ack wakes the event loop.
+    /// Nanoseconds until the write rate limit must be checked again. Writes that wait for replica acks instead need
+    /// no timer, because an ack wakes the event loop.
     long nanosUntilNextRun() {
         return flow.isPaced() && writePath.backPressure().isAtLimit() ? PACE_CHECK_NANOS : Long.MAX_VALUE;
     }

@@ -55,7 +55,8 @@ final class ReplicaGroup {
         return List.copyOf(served);
     }
 
-    /// Whether the replication stream after the snapshot is still retained, so that another replica can join.
+    /// Whether all writes since this RDB's snapshot are still buffered. Only then can another replica use the same
+    /// RDB for its full sync.
     boolean keepsStream() {
         return underWay.stream().anyMatch(fullSync -> fullSync.replica().cursor() != null);
     }

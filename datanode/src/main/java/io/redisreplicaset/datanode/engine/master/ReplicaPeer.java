@@ -14,7 +14,7 @@ public final class ReplicaPeer {
     private final ReplicaOutput output;
     private final OutputLimitWatch outputLimit = new OutputLimitWatch();
 
-    // The following fields are set by REPLCONF.
+    // The port that the replica announced with REPLCONF. The fields below come from REPLCONF too.
     public int listeningPort;
     String announcedAddress = "";
     boolean supportsEof;
@@ -113,7 +113,8 @@ public final class ReplicaPeer {
         cursor = from;
     }
 
-    /// The replica's cursor, which retains the replication stream from its position on; null if it has none.
+    /// The replica's read position in the replication stream; null if it has none. Data after this position stays
+    /// in memory.
     ReplicationStream.@Nullable Cursor cursor() {
         return cursor;
     }
@@ -126,7 +127,8 @@ public final class ReplicaPeer {
         }
     }
 
-    /// The replica's output buffer size: queued output plus the unsent stream, even if other replicas share it.
+    /// The size of the replica's output buffer: all bytes that have yet to be sent to it. Replication data that is
+    /// shared with other replicas counts in full.
     long heldBytes() {
         ReplicationStream.Cursor held = cursor;
         return output.pendingBytes() + (held == null ? 0 : held.available());

@@ -82,7 +82,7 @@ public final class ReplicaRegistry {
         memoryLimits.pressure().dropsReplicasBy(this::dropFurthestBehind);
     }
 
-    /// @param unwanted called with the RDB transfer of a replica that has disconnected
+    /// @param unwanted called to cancel an RDB transfer when its replica disconnects
     void onTransferAbandoned(Consumer<FullSyncTransfer> unwanted) {
         abandonedTransferListener = unwanted;
     }
@@ -162,9 +162,10 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// Moves the offset at which writes wait for the replicas.
+    /// Recomputes how far this master may get ahead of its replicas before client writes must wait.
     ///
-    /// @param commitOffset [CommitNotice#UNTRACKED] unless this node is a `Quorum` master
+    /// @param commitOffset the offset that a quorum has acknowledged; [CommitNotice#UNTRACKED] unless this is a
+    ///     master with `Quorum` durability
     public void limitWrites(long commitOffset, long nowNanos) {
         if (commitOffset == CommitNotice.UNTRACKED && !backPressure.hasDroppedMembers(nowNanos)) {
             backPressure.off();
@@ -174,8 +175,8 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// Requests another iteration if scripts or postponed writes ran after [#pump], so that they replicate before the
-    /// next tick.
+    /// How long the event loop may sleep. Returns 0 if writes ran after the last send to the replicas ([#pump]), so
+    /// that they are sent without delay.
     public long nanosUntilNextRun() {
         return !attached.isEmpty() && pumpedOffset != writePath.stream().offset()
                 ? 0
@@ -236,8 +237,8 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// The next bytes for a replica: a notice of the offset that a quorum has, if one is due, or else the next
-    /// slice of the replication stream.
+    /// Returns the next bytes to send to a replica. Usually these are replication data. When due, they are a
+    /// message that tells the replica which offset a quorum has acknowledged.
     private @Nullable ByteBuf next(ReplicationStream.Cursor cursor, CommitFeed commits, long commitOffset) {
         OptionalLong notice =
                 commits.next(cursor.nextOffset() - 1, writePath.stream().offset(), commitOffset);
@@ -255,8 +256,8 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// The highest offset for which a replica awaits the quorum's confirmation. In a replication chain, this node
-    /// passes the request on to its own upstream.
+    /// The highest offset for which a replica has asked to be notified once a quorum has it. If this node is itself
+    /// a replica, it forwards that request towards the master.
     public long awaitedOffset() {
         return awaitedOffset;
     }
@@ -320,8 +321,9 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// Enforces the buffer limit before the stream grows. The next tick may be too late: one iteration's writes can
-    /// exhaust the buffers, which ends the process.
+    /// Disconnects replicas that exceed the output buffer limit, before more replication data is buffered. The
+    /// periodic check is not enough: a spike of writes could use up all buffer memory first, which ends the
+    /// process.
     private void keepWithinBuffers() {
         long limitBytes = memoryLimits.use().bufferLimits().outputBytes();
         for (int i = attached.size() - 1; i >= 0; i--) {
@@ -333,7 +335,7 @@ public final class ReplicaRegistry {
 
     /// Frees memory by disconnecting the replica with the largest output buffer.
     ///
-    /// @return false if no replica retains much more of the replication stream than the backlog does anyway
+    /// @return false if no replica is far enough behind for that to free much memory
     private boolean dropFurthestBehind() {
         Optional<ReplicaPeer> furthest = attached.stream()
                 .filter(peer -> peer.heldBytes() > writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)

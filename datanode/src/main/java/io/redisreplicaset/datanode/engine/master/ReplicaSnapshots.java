@@ -38,10 +38,10 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     private final SnapshotScheduler snapshotScheduler;
     private final RdbMetadataSource facts;
 
-    /// The groups that still have a replica to send their snapshot to.
+    /// The full syncs in progress. Each group consists of the replicas that receive the same RDB.
     private final List<ReplicaGroup> groups = new ArrayList<>();
 
-    /// The group whose RDB is being written; null if no running snapshot serves replicas.
+    /// The replicas that receive the RDB being written now; null if there are none.
     private @Nullable ReplicaGroup present;
 
     private Runnable save;
@@ -91,7 +91,8 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         }
     }
 
-    /// With `repl-diskless-sync no` and save points configured, the snapshot is also a BGSAVE.
+    /// Starts a snapshot for a full sync. If the sync is disk-based and save points are configured, the snapshot
+    /// also serves as a BGSAVE.
     private void begin() {
         if (policy().whileWritten() || env.settings().get(Directives.SAVE).isEmpty()) {
             snapshotScheduler.begin(facts);
@@ -100,8 +101,11 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         }
     }
 
-    /// Lets a late replica share the RDB being written, since a disk-based sync has no start delay. Excludes members,
-    /// whose data may be newer than that file, and rdb-only tools, which want current data.
+    /// Lets a replica that has just connected reuse the RDB already being written for a disk-based sync, which
+    /// starts without waiting for more replicas.
+    ///
+    /// Nodes of the replica set never do this, because their data may be newer than that RDB. Nor do tools such as
+    /// `redis-cli --rdb`, which expect current data.
     private void joinLate(ReplicaPeer replica) {
         ReplicaGroup group = present;
         boolean takesOlder = replica.hello == null && !replica.wantsSnapshotOnly && !policy().whileWritten();
@@ -116,7 +120,8 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         startStreamAt(replica, group.nextOffset());
     }
 
-    /// The replicas that wait for a snapshot. Called in every iteration, so the usual empty result allocates nothing.
+    /// The replicas that wait for a full sync to start. This runs in every event-loop iteration, so it avoids
+    /// allocating when there are none.
     private List<ReplicaPeer> waiting(boolean withoutKeys) {
         List<ReplicaPeer> waiting = List.of();
         for (int i = 0; i < roster.attached().size(); i++) {
@@ -212,8 +217,8 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         }
     }
 
-    /// Aborts the full sync after a flush: replicas would load the data only to delete it, and the snapshot pins its
-    /// memory.
+    /// Aborts the running full sync after FLUSHALL. Replicas would load the data only to delete it, and the
+    /// snapshot keeps the deleted data in memory.
     @Override
     public void dataWasFlushed() {
         if (present != null) {

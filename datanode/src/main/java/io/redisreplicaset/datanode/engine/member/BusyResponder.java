@@ -18,17 +18,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the operator and the peers from the last [StatusSnapshot] while the main thread is busy. It runs on the
-/// standby thread, except where a method says otherwise.
+/// Answers the operator and the other nodes while the main thread is stuck in a long command. It uses the last saved
+/// status ([StatusSnapshot]), and runs on a background thread unless a method says otherwise.
 ///
-/// It knows the login, `HEARTBEAT`, `STATUS` and `WATCH`, and changes nothing but the [Login] of a connection. All
-/// other requests, and all invalid ones, are left to the main thread.
+/// It handles `AUTH` and the REPLICASET subcommands `HEARTBEAT`, `STATUS` and `WATCH`. Other or invalid requests wait
+/// for the main thread. The only state that it changes is a connection's [Login].
 public final class BusyResponder {
     private static final List<String> ROLE_CHANGES = List.of("fence", "promote", "follow", "pause");
 
-    /// The connection state that the main thread and the standby thread share.
+    /// A connection's login state. It is passed to and from the background thread that answers heartbeats while the
+    /// main thread is busy.
     ///
-    /// @param user null unless the connection is authenticated as an internal user
+    /// @param user null unless the connection is logged in as the operator or another node
     /// @param challenge the pending authentication challenge; null for none
     public record Login(
             @Nullable InternalUser user, @Nullable LoginChallenge challenge, int protocol, boolean watches) {
@@ -63,16 +64,16 @@ public final class BusyResponder {
         stream.onOffset(streamOffset::setOpaque);
     }
 
-    /// Whether the standby thread should answer heartbeats and status requests: the main thread is busy, and has
-    /// published a status to answer from.
+    /// Whether a background thread should answer heartbeats and status requests. True if the main thread is busy
+    /// and a saved status is available.
     public boolean isNeeded() {
         return machine.snapshot() != null && busy.busyMillis(clock.nanos()) > 0;
     }
 
-    /// Writes the reply to `request`.
+    /// Tries to answer `request` without the main thread.
     ///
-    /// @param localAddress this end of the connection
-    /// @return the connection's new state; empty if nothing was written and the main thread has to answer
+    /// @param localAddress this node's address on the connection
+    /// @return the updated login state; empty if only the main thread can answer, in which case nothing was written
     public Optional<Login> answer(Request request, Login login, String localAddress, RespWriter reply) {
         StatusSnapshot snapshot = machine.snapshot();
         reply.protocol(login.protocol());
@@ -135,7 +136,8 @@ public final class BusyResponder {
         return Optional.of(login);
     }
 
-    /// Writes a status push for a REPLICASET WATCH client, unless the data node has stopped.
+    /// Writes the node's status as a push message, for a client that subscribed with REPLICASET WATCH. Does nothing
+    /// once the node has stopped.
     public void push(String event, Login login, RespWriter reply) {
         StatusSnapshot snapshot = machine.snapshot();
         if (snapshot != null) {
@@ -145,7 +147,8 @@ public final class BusyResponder {
         }
     }
 
-    /// The client's state for the standby thread; empty if that thread cannot take the client over. Main thread only.
+    /// Returns the client's login state, so that a background thread can serve it while the main thread is busy.
+    /// Empty if that is not possible, for example inside MULTI. Main thread only.
     public Optional<Login> loginOf(Client client) {
         boolean isAtRest = client.kind() == Client.Kind.NORMAL
                 && !client.isBlocked()
@@ -160,7 +163,8 @@ public final class BusyResponder {
                 : Optional.empty();
     }
 
-    /// Applies the standby thread's changes to the client. Main thread only.
+    /// Copies the login state back to the client, after a background thread served it while the main thread was
+    /// busy. Main thread only.
     public void restore(Client client, Login login) {
         InternalUser user = login.user();
         if (user != null) {

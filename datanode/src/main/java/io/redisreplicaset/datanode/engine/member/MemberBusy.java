@@ -10,10 +10,10 @@ import io.redisreplicaset.datanode.engine.propagation.ReplyGate;
 import io.redisreplicaset.datanode.engine.state.BusyClock;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 
-/// Keeps a member from blaming its peers for delays caused by its own long commands, and supplies the membership state
-/// for supervising long scripts.
+/// Extends timeouts after a long command, so that this node does not mistake its own delay for a failure of other
+/// nodes. Also supplies the failover state that decides whether a long script is killed.
 final class MemberBusy implements ScriptMember, BusyClock.Listener {
-    /// The status snapshot is refreshed at this interval even without an event.
+    /// How often the cached copy of the node's status is refreshed when no change triggers a refresh.
     private static final long SNAPSHOT_NANOS = MILLISECONDS.toNanos(100);
 
     private final Settings settings;
@@ -23,7 +23,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     private final BusyLimits limits;
     private long nextSnapshotNanos;
 
-    /// True if status watchers may have seen a nonzero `busyMs` and still need the update that clears it.
+    /// True if subscribers to this node's status may have seen it as busy, and have not yet been sent the update
+    /// that it is responsive again.
     private boolean wasBusy;
 
     MemberBusy(Settings settings, BusyClock busy, ReplyGate replyGate, MemberMachine machine) {
@@ -34,8 +35,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         this.limits = BusyLimits.of(settings);
     }
 
-    /// Extends peer, replication and quorum timeouts after the main thread was blocked. Must not send anything,
-    /// because it may be called while a reply is being written.
+    /// Called after the main thread was blocked. Extends the heartbeat, replication and ack timeouts, since no
+    /// input was read meanwhile. Must not send anything, because a reply may be half written.
     @Override
     public void returned(long absentNanos, long nowNanos) {
         NodeMembership membership = machine.membershipIfLoaded();
@@ -53,8 +54,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         }
     }
 
-    /// Gives replies that wait for a quorum up to twice the busy timeout longer: a slow command runs once on the
-    /// master, then again on the replicas.
+    /// Extends the timeout of replies that wait for replica acks, by up to twice the time limit of a command. It is
+    /// doubled because a slow command runs first on the master and then on the replicas.
     void extendReplyTimeouts(long nowNanos) {
         replyGate.extendTimeouts(MILLISECONDS.toNanos(2 * limits.busyMillis()), nowNanos);
     }

@@ -17,8 +17,8 @@ import io.redisreplicaset.datanode.membership.SourceSide;
 import java.util.List;
 import java.util.Optional;
 
-/// Replication's interface to membership. It decides which upstream's data this node accepts, and which replicas may
-/// sync from it.
+/// Applies the replica set's rules to replication. It decides whose data this node accepts, and which replicas may sync
+/// from it.
 final class MemberHistory implements SetMembership, SourcePorts.Member {
     private final Clock clock;
     private final NodeLog log;
@@ -60,8 +60,8 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public Optional<ReplicaHello> hello() {
-        // Report data that was only restored from a backup as empty, or the upstream would refuse to overwrite it with
-        // a full sync. A node killed before its first save restarts with that backup.
+        // If this node has nothing but a restored backup, report it as empty. Otherwise the master would refuse to
+        // overwrite that data with a full sync. This happens when a node is killed before its first save.
         boolean isMereBackup = beganWithBackup && machine.membership().marker().isEmpty();
         return Optional.of(replica().hello(dataset.holdsData() && !isMereBackup));
     }

@@ -30,7 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Holds this node's [NodeMembership] state machine and executes its effects, in order and before any reply is sent.
+/// Runs the state machine that decides this node's role in the replica set ([NodeMembership]). It executes the
+/// resulting actions in order, before any reply is sent.
 ///
 /// The state machine exists only once the data is loaded. Until then, commands that need it get -LOADING.
 final class MemberMachine {
@@ -112,8 +113,8 @@ final class MemberMachine {
         return running;
     }
 
-    /// The membership state machine; null while the data is loading. On a master this first passes it the current
-    /// replication offset, so that no status or role change misses the latest writes.
+    /// Returns the state machine for this node's role; null while the data is loading. On a master, the state
+    /// machine is first updated with the current replication offset, so that it knows of the latest writes.
     @Nullable
     NodeMembership membershipIfLoaded() {
         long offset = writePath.stream().offset();
@@ -140,7 +141,7 @@ final class MemberMachine {
         return writer;
     }
 
-    /// The queue of pending `node.meta` writes.
+    /// The queue of pending writes to `node.meta`, the file with this node's election state.
     MetaQueue disk() {
         return meta().queue();
     }
@@ -208,9 +209,9 @@ final class MemberMachine {
 
     // ------------------------------------------------------------------ effects
 
-    /// Executes the effects of an accepted command.
+    /// Executes the actions that the state machine returned for a REPLICASET command.
     ///
-    /// @throws ErrorReply the command was rejected
+    /// @throws ErrorReply the state machine rejected the command
     void applyOrThrow(Outcome outcome) {
         switch (outcome) {
             case Outcome.Accepted(List<Effect> effects) -> applyEffects(effects);
@@ -271,7 +272,7 @@ final class MemberMachine {
         }
     }
 
-    /// Called once `node.meta` is on disk, to send the replies and acknowledgements that waited for it.
+    /// Called once the election state (`node.meta`) is on disk. Sends the replies and acks that waited for that write.
     private void onMetaPersisted(NodeMeta written) {
         applyEffects(membership().persisted(written, env.clock().nanos()));
         ports().replication().ackSoon();
@@ -314,7 +315,8 @@ final class MemberMachine {
         }
     }
 
-    /// At the end of an event-loop iteration: advances `node.meta` writes, releases replies and updates watchers.
+    /// Runs after each event-loop iteration. Starts pending writes of the election state, sends the replies that
+    /// have reached a quorum, and updates status subscribers.
     void endOfIteration(long nowNanos) {
         meta().onSaveResult(ports().saves().lastError());
         meta().endOfIteration(nowNanos);
@@ -327,12 +329,13 @@ final class MemberMachine {
         pubSub.recent().expire(nowNanos);
     }
 
-    /// Stops membership for a graceful shutdown, blocking on the disk.
+    /// Stops taking part in the replica set, for a graceful shutdown. Blocks until the data and the election state
+    /// are saved.
     ///
-    /// @throws IllegalStateException the data or `node.meta` could not be saved
+    /// @throws IllegalStateException either could not be saved
     void stop() {
-        // Withdraw the published status, so that the final save is not reported as "busy": peers and the operator would
-        // wait for a busy node instead of replacing it.
+        // Stop answering status requests before the final save. Otherwise this node would report itself as busy, and
+        // the operator and the other nodes would wait for it instead of replacing it.
         hasStopped = true;
         snapshot = null;
         isLeaving = true;
@@ -342,8 +345,8 @@ final class MemberMachine {
                         .stop(new ReplicationId(ports().replication().replicationId())));
             }
         } finally {
-            // Make `node.meta` writes asynchronous again: requests still served in this iteration must not block on the
-            // disk, or crash the node on a disk error.
+            // Switch back to saving the election state in the background. A few requests may still run before the exit,
+            // and they must not block on the disk or crash on a disk error.
             isLeaving = false;
         }
     }

@@ -48,8 +48,8 @@ final class MemberPeers implements Heartbeats.Listener {
             busy.extendReplyTimeouts(now);
         }
         if (now < nextSuspicionNanos) {
-            // Recompute the next peer timeout only if it has not passed, so that a passed one is still reported at the
-            // end of the iteration.
+            // Update the next heartbeat deadline. An expired deadline is left as it is, so that `endOfIteration` still
+            // reports that timeout.
             nextSuspicionNanos = membership.nextSuspicionNanos(now);
         }
     }
@@ -60,12 +60,13 @@ final class MemberPeers implements Heartbeats.Listener {
         machine.applyEffects(machine.membership().peerDisconnected(peerName));
     }
 
-    /// When the next peer will exceed the detection timeout unless it replies; `Long.MAX_VALUE` for never.
+    /// The earliest time at which another node will count as down if it answers no heartbeat; `Long.MAX_VALUE` for
+    /// never.
     long nextSuspicionNanos() {
         return nextSuspicionNanos;
     }
 
-    /// Pushes the status to watchers if a peer has just timed out.
+    /// Notifies the subscribers to this node's status if another node's heartbeat has just timed out.
     void endOfIteration(long nowNanos) {
         if (nowNanos >= nextSuspicionNanos) {
             machine.watchers().push("peer");

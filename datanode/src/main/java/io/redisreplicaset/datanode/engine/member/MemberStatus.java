@@ -22,11 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes the REPLICASET STATUS map from membership and engine state. See `docs/node-protocol.md`.
+/// Builds the reply to REPLICASET STATUS: this node's role, replication state and health. See `docs/node-protocol.md`.
 final class MemberStatus {
     private MemberStatus() {}
 
-    /// Times a failover on this node's clock: last contact with the old master, and time serving as the new one.
+    /// Two times for measuring how long a failover took: when this node last heard from the old master, and how
+    /// long it has been serving as the new one.
     record Timing(HeardMaster heardMaster, long servingMillis) {}
 
     static void write(

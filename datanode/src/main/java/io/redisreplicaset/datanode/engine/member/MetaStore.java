@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import java.io.IOException;
 
-/// Durable storage for a member's `node.meta`.
+/// Durable storage for `node.meta`, the file with this node's identity and election state.
 public interface MetaStore {
     /// Writes the metadata and blocks until it would survive a power loss.
     ///

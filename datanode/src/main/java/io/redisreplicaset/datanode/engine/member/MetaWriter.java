@@ -20,7 +20,8 @@ final class MetaWriter {
     private final Consumer<NodeMeta> onDisk;
     private final MetaQueue queue = new MetaQueue();
 
-    /// True while a finished write's result waits for the main thread, for example during a long command.
+    /// True if a disk write has finished but the main thread has not handled its result yet, for example during a
+    /// long command.
     private volatile boolean isAnswerQueued;
 
     private String loggedError = "";
@@ -29,8 +30,8 @@ final class MetaWriter {
     /// The volume's size and free space. The disk thread updates it after each `node.meta` write, so every few seconds.
     private volatile MetaStore.Space space = MetaStore.Space.UNKNOWN;
 
-    /// @param disk a dedicated worker, so that a promise does not queue behind snapshot writes
-    /// @param onDisk called on the main thread after each version is persisted
+    /// @param disk a dedicated disk thread, so that saving a failover vote does not wait behind RDB writes
+    /// @param onDisk called on the main thread after each new version of the election state is saved
     MetaWriter(
             MetaStore store,
             DiskWorker disk,
@@ -69,8 +70,8 @@ final class MetaWriter {
         onDisk.accept(meta);
     }
 
-    /// After a new RDB save error, tests whether `node.meta` is still writable. It is on a full disk, but not on a
-    /// failed one.
+    /// After an RDB save fails with a new error, tests whether the election state file (`node.meta`) can still be
+    /// written. A full disk still allows that, but a broken disk does not.
     void onSaveResult(String diskError) {
         if (!diskError.isEmpty() && !diskError.equals(lastSaveError)) {
             queue.suspectDisk();

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.engine.member;
 
 /// Prepares for a switchover in advance, to shorten the write pause.
 public interface NextMaster {
-    /// Hints that the given node may soon be master. It affects only latency.
+    /// Prepares connections to a node that may soon become master. This only makes the switchover faster.
     ///
-    /// @param clients the number of this node's clients that would be handed off
+    /// @param clients how many of this node's clients would be moved to the new master
     void expect(String host, int port, int clients);
 }

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The deferred reply to a command that changed `node.meta`. It is ready once the disk write has succeeded or failed.
+/// The reply to a command that changed the election state, such as a request to vote. It is sent once saving that state
+/// has succeeded or failed.
 ///
-/// @param number the version that must be on disk, from [MetaQueue#newestNumber]
-/// @param errorPrefix the start of the error message if the write fails, describing the resulting state
-/// @param outdated supplies an error if a later promise has superseded this one meanwhile; otherwise empty
-/// @param status writes the status, which is the reply on success
+/// @param number the version of the state that must be on disk, from [MetaQueue#newestNumber]
+/// @param errorPrefix the start of the error message if saving fails; it says what state the node is left in
+/// @param outdated supplies an error if the node has meanwhile voted in a later election; otherwise empty
+/// @param status writes the node's status, which is the reply on success
 record PromiseAnswer(
         MetaQueue disk,
         long number,

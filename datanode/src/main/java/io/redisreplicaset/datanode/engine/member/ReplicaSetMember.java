@@ -39,14 +39,15 @@ import io.redisreplicaset.datanode.script.WarmUp;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/// The entry point to replica set membership: the read and write gate, event-loop hooks and shutdown.
+/// Makes this node part of a replica set. The rest of the server calls it to check whether reads and writes are
+/// allowed, from the event loop, and at shutdown.
 ///
 /// ```
-///   REPLICASET …, heartbeats,  ->  NodeMembership  ->  effects  ->  disk, replication,
-///   acks, markers, time                                             clients, watchers
+///   operator commands, heartbeats,  ->  NodeMembership   ->  actions on the disk, replication,
+///   replication events, time            (state machine)      clients and status subscribers
 /// ```
 public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSource, ShutdownParticipants.Member {
-    /// The member's dependencies on the rest of the node.
+    /// The parts of the server that the replica set logic depends on.
     public record Ports(
             MemberDisk disk,
             MemberReplication replication,
@@ -59,12 +60,12 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     /// @param mainThread runs a task on the main thread and wakes the event loop
     public record MemberDisk(MetaStore store, DiskWorker worker, Executor mainThread) {}
 
-    /// Disconnects or hands off clients on a role change.
+    /// When this node's role changes, disconnects its clients or moves them to the new master.
     public interface ClientService {
         /// Disconnects all application clients: see [io.redisreplicaset.datanode.engine.Engine#dropClients].
         void dropClients(String error);
 
-        /// Hands client sessions off to the next master: see
+        /// Moves clients to the new master without closing their connections: see
         /// [io.redisreplicaset.datanode.engine.Engine#handOffClients].
         void handOffToNextMaster();
     }
@@ -83,7 +84,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     private final BusyResponder responder;
     private final ReplicasetCommand command;
 
-    // Caches the last epoch marker, to avoid parsing it on every fsync.
+    // The text from which `storedEpoch` (the master's election term) was last parsed. Cached to avoid parsing on every
+    // fsync.
     private String storedMarker = "";
     private long storedEpoch;
 
@@ -107,8 +109,9 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         dataset.runtimeState().enable(this::replicatesRuntimeState);
     }
 
-    /// Whether SCRIPT LOAD and `notify-keyspace-events` changes are replicated like writes. It stays true for a
-    /// master that a failover has fenced, so that it rejects changes that the next master would lack.
+    /// Whether SCRIPT LOAD and changes of `notify-keyspace-events` are treated as replicated writes. This stays
+    /// true on a master that is being replaced, so that it rejects them like any other write. The new master would
+    /// not receive them.
     private boolean replicatesRuntimeState() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership != null
@@ -142,9 +145,9 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                 new SourceCommand(dataset, history, importer, command.password().orElseThrow()));
     }
 
-    /// Starts membership once the data is loaded.
+    /// Starts taking part in the replica set, once the data is loaded.
     ///
-    /// @param meta the stored `node.meta`; empty on a new disk
+    /// @param meta the saved election state (`node.meta`); empty on a new disk
     /// @throws IllegalArgumentException the data directory belongs to another replica set
     public void boot(Optional<NodeMeta> meta, LoadedHistory loaded) {
         NodeMembership.Boot boot = NodeMembership.boot(config, meta, env.newId(), loaded);
@@ -155,22 +158,23 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                         + boot.membership().role().word());
     }
 
-    /// Records that this node started from a restored backup. Until it has joined an epoch, a full sync may
-    /// overwrite that data without loss.
+    /// Records that this node started from a restored backup. Until it first syncs or becomes master, it has no
+    /// newer writes, so a full sync may safely overwrite its data.
     public void beganWithBackup() {
         history.beganWithBackup();
     }
 
     /// Whether the AOF has every write that this node has acknowledged ([NodeMembership#aofHoldsAllAcks]). While
-    /// the data is loading: whether acks are configured to wait for fsync.
+    /// the data is still loading, it returns true if the node is configured to fsync before acknowledging.
     public boolean vouchesForLog() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? config.waitsForDisk() : membership.aofHoldsAllAcks();
     }
 
-    /// The append-only file is fsynced up to `offset`.
+    /// Called once the AOF is fsynced up to the replication offset `offset`.
     ///
-    /// @param marker the text of the last marker before that offset; empty for none
+    /// @param marker the replication stream entry that names the master's epoch (election term) at that offset;
+    ///     empty if there is none
     public void stored(String marker, long offset) {
         NodeMembership membership = machine.membershipIfLoaded();
         if (membership == null) {
@@ -183,7 +187,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         machine.applyEffects(membership.stored(storedEpoch, offset));
     }
 
-    /// The membership interface that replication uses.
+    /// The interface through which replication checks the replica set's rules, such as which nodes may sync.
     public SetMembership history() {
         return history;
     }
@@ -198,7 +202,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         return machine.activity(env.clock().nanos());
     }
 
-    /// The responder that the standby thread uses while the main thread is busy.
+    /// Answers heartbeats and status requests on a background thread while the main thread is busy.
     public BusyResponder responder() {
         return responder;
     }
@@ -208,7 +212,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         return command;
     }
 
-    /// The membership status; empty until the data is loaded.
+    /// This node's role and election state in the replica set; empty until the data is loaded.
     public Optional<MembershipStatus> status() {
         return Optional.ofNullable(machine.membershipIfLoaded())
                 .map(membership -> membership.status(env.clock().nanos()));
@@ -367,8 +371,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         if (membership == null || membership.peerAddresses().isEmpty()) {
             return false;
         }
-        // A master that is stepping down must keep running until its vote for the new epoch is on disk and confirmed,
-        // or no successor can take over.
+        // A master that is stepping down must not exit until it has saved and sent its vote. Without that vote, no new
+        // master can be elected.
         boolean isPromising = membership.role() == Role.FENCED && machine.disk().isPending();
         return membership.role() == Role.MASTER || isPromising;
     }

@@ -73,7 +73,8 @@ final class ReplicasetCommand implements MembershipControl {
     private static void requirePermission(Invocation in) {
         InternalUser user = in.client().user().internalUser();
         String subcommand = Ascii.lowerCase(in.text(1));
-        // YIELD comes from another replica set, which logs in as an ordinary user. Its ACL was already checked.
+        // Ordinary users may run YIELD, subject to the ACL check already done. Another replica set that is importing
+        // this one's data sends it to stop writes here.
         boolean isOfClients = subcommand.equals("yield");
         if (user == null && !isOfClients) {
             throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
@@ -145,7 +146,8 @@ final class ReplicasetCommand implements MembershipControl {
         return in.count() > 1 && (in.is(1, "fence") || in.is(1, "promote") || in.is(1, "follow"));
     }
 
-    /// Whether the subcommand may make this node start or resume producing or applying writes. FENCE only ends a role.
+    /// Whether the subcommand can make this node start or resume writing, as master or as replica. FENCE is not
+    /// listed, because it only stops writes.
     private static boolean beginsRole(Invocation in) {
         return in.count() > 1
                 && Stream.of("promote", "follow", "pause", "source", "yield").anyMatch(word -> in.is(1, word));
@@ -166,17 +168,19 @@ final class ReplicasetCommand implements MembershipControl {
         long epoch = epoch(in, 3);
         String coordinator = in.text(4);
         machine.applyOrThrow(commands.fence(in.text(2), epoch, coordinator, nowNanos));
-        // End any CLIENT PAUSE: after the failover, this node must acknowledge or accept writes at once.
+        // Cancel any CLIENT PAUSE, so that it does not delay writes or acks after this failover.
         in.node().control().resumeClients();
         replyWhenPersisted(in, "Nothing was promised", () -> commands.recheckPromise(epoch, coordinator));
     }
 
-    /// REPLICASET CLIENT ends the proxying node's handshake. Later requests come from an ordinary client, which must
-    /// authenticate unless its session is handed off.
+    /// Handles REPLICASET CLIENT, which another node sends before it forwards an application's traffic over this
+    /// connection. From then on the connection is an ordinary client. It must authenticate, unless its session is
+    /// restored from the old master.
     private void client(Invocation in, long nowNanos) {
         machine.applyOrThrow(machine.membership().acceptProxiedClient(in.text(2), epoch(in, 3), nowNanos));
         Settings settings = in.node().settings();
-        // Check the client's own TLS level: the proxying node used its own certificate and may be less strict.
+        // Apply this node's TLS requirements to the client's original connection. The node that forwards the client
+        // connected here with its own certificate, and may have weaker requirements.
         ReplicaSetTlsMode.ClientSecurity arrival = in.count() >= 5
                 ? ReplicaSetTlsMode.ClientSecurity.of(in.text(4))
                 : ReplicaSetTlsMode.ClientSecurity.PLAIN;
@@ -222,10 +226,11 @@ final class ReplicasetCommand implements MembershipControl {
         machine.writeStatus(in.reply());
     }
 
-    /// Replies with the status once `node.meta` is on disk, or with the disk error.
+    /// Waits until the election state is saved, then replies with the node's status. If saving fails, replies with
+    /// the disk error.
     ///
-    /// @param errorPrefix the start of that error message, describing the resulting state
-    /// @param outdated called after the write; supplies an error if the result has been superseded
+    /// @param errorPrefix the start of that error message; it says what state the node is left in
+    /// @param outdated called after saving; supplies an error if a later election has made the reply obsolete
     private void replyWhenPersisted(Invocation in, String errorPrefix, Supplier<Optional<Outcome.Refused>> outdated) {
         MetaQueue disk = machine.disk();
         var answer = new PromiseAnswer(disk, disk.newestNumber(), errorPrefix, outdated, machine::writeStatus);

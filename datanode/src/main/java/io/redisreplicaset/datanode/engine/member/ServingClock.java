@@ -10,7 +10,8 @@ final class ServingClock {
     private long epoch;
     private long sinceNanos;
 
-    /// @param holdsReplies replies wait for a quorum, so serving starts only once a quorum has joined the new epoch
+    /// @param holdsReplies true if writes need a quorum of acks. A new master then counts as serving only once a
+    ///     quorum replicates from it
     ServingClock(boolean holdsReplies) {
         this.holdsReplies = holdsReplies;
     }

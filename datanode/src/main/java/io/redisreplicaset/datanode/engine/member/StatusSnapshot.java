@@ -8,8 +8,8 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// The status at one instant, in a form that any thread can send. The main thread publishes one before every status
-/// reply and at every change, so a reply from a snapshot is never older than an earlier reply.
+/// A copy of the node's status that any thread can send. The main thread refreshes it on every change and before every
+/// status reply, so clients never see the status go back in time.
 final class StatusSnapshot {
     private final byte[] encodedFields;
     private final int fieldCount;
@@ -44,8 +44,8 @@ final class StatusSnapshot {
 
     /// Writes a heartbeat reply from this saved status.
     ///
-    /// @param streamOffset the current replication offset. It must not be stale: a replica that reaches it
-    ///     concludes that it has every acknowledged write
+    /// @param streamOffset the current replication offset. An older value would be unsafe, because a replica that
+    ///     has reached this offset assumes that it has every acknowledged write
     void writeHeartbeat(RespWriter reply, long streamOffset, BusyClock clock, long nowNanos) {
         long offset = heartbeat.isOfMaster() ? Math.max(heartbeat.offset(), streamOffset) : heartbeat.offset();
         writeHeartbeat(reply, heartbeat, offset, Activity.of(clock, link, nowNanos));

@@ -24,8 +24,8 @@ final class StatusWatchers {
     private final RespWriter scratch = new RespWriter(2048);
     private long lastPushNanos;
 
-    /// @param status refreshes the status snapshot and writes it to a reply
-    /// @param publish only refreshes the snapshot
+    /// @param status refreshes the cached copy of the node's status, and writes it to a reply
+    /// @param publish refreshes the cached copy without sending it
     StatusWatchers(Clock clock, NodeLog log, Consumer<RespWriter> status, Runnable publish) {
         this.publish = publish;
         this.clock = clock;
@@ -38,7 +38,7 @@ final class StatusWatchers {
         push(client, "watching");
     }
 
-    /// Adds a watcher without sending it the initial status.
+    /// Subscribes the client to status updates, without sending it the current status.
     void register(Client client) {
         if (!client.isStatusWatcher()) {
             client.statusWatcher(true);

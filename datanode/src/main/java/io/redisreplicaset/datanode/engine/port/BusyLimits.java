@@ -4,19 +4,21 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import java.util.Optional;
 
-/// The time limits on a long command, and the decision to kill a script. Pure.
+/// The time limits for long commands, and the rules for killing a script. Has no side effects.
 ///
-/// | the script | is killed |
-/// |---|---|
-/// | has not written | at the busy timeout, when its data node is fenced, when it stalls the stream, on SIGTERM |
-/// | has written | when a later epoch has a master; otherwise only as a last resort, because its writes stay |
+/// A script that has not written is killed at the time limit, during a change of master, when it blocks replication, or
+/// on SIGTERM.
 ///
-/// @param busyMillis the busy timeout, which is never below the detection timeout
+/// A script that has written is killed once another node has become master. Before that it is killed only as a last
+/// resort, because its writes cannot be undone.
+///
+/// @param busyMillis the time limit for one command or script; never below the failure detection timeout
 public record BusyLimits(long busyMillis, long detectionMillis) {
-    /// How long a script may keep a replica from applying its stream.
+    /// A script on a replica is killed once it has blocked replication for this long.
     private static final long MAX_STALL_MILLIS = 5000;
 
-    /// The minimum time that the operator gets to replace a master whose script has written.
+    /// When a script times out after writing data, the operator gets at least this long to fail over before the
+    /// script is killed.
     private static final long MIN_FAILOVER_MILLIS = 10_000;
 
     /// Why a script is killed.
@@ -40,11 +42,11 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         }
     }
 
-    /// The membership state that decides whether a script is killed.
+    /// The failover and replication state that decides whether a long script is killed.
     ///
-    /// @param isFenced the node has promised an epoch in which it has no role yet, or was demoted
-    /// @param isReplaced the node was master, and the master of a later epoch has answered its heartbeat
-    /// @param stalledMillis how long the node has not applied its upstream's replication stream
+    /// @param isFenced the node was demoted, or has voted in an election and has no new role yet
+    /// @param isReplaced the node was master, and has learned from a heartbeat that there is a newer master
+    /// @param stalledMillis how long this replica has been unable to apply its master's writes
     public record MemberState(boolean isFenced, boolean isReplaced, long stalledMillis) {}
 
     public BusyLimits {
@@ -57,12 +59,13 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
                 settings.getLong(Directives.REPLICASET_DETECTION_MILLIS));
     }
 
-    /// How long a script runs before it first yields to the event loop, in time to renew the master's lease.
+    /// How long a script runs before it first pauses to let heartbeats through. A master needs those heartbeats to
+    /// keep accepting writes.
     public long yieldAfterMillis() {
         return detectionMillis / 2;
     }
 
-    /// When a command other than a script is killed: early enough that the operator does not start a failover.
+    /// The time limit for commands other than scripts. It ends just before the operator would start a failover.
     public long commandMillis() {
         return busyMillis - detectionMillis / 4;
     }
@@ -91,8 +94,8 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         return memberState.stalledMillis() >= stallMillis() ? Optional.of(Kill.STALL) : Optional.empty();
     }
 
-    /// Whether the killed script is to blame: it ran for at least half the time limit itself. Earlier scripts in
-    /// the same request count towards the limit too.
+    /// Whether the killed script itself used at least half of the time limit. It may not have, because all scripts
+    /// in a transaction share one limit.
     public boolean causedTimeout(Kill kill, long ownMillis) {
         return switch (kill) {
             case TIMEOUT, REPLACED, NO_SUCCESSOR -> ownMillis >= busyMillis / 2;

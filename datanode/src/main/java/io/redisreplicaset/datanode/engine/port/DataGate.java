@@ -5,10 +5,12 @@ import java.util.Optional;
 
 /// Decides from the replica set's state whether clients may read and write here. Always open on a standalone node.
 public interface DataGate {
-    /// Writes may run while the monotonic clock is before this: one comparison on the hot path.
+    /// The monotonic time until which writes are allowed without further checks. This keeps the usual check to one
+    /// comparison.
     long writesOpenUntilNanos();
 
-    /// Whether to execute, postpone or reject a write after `writesOpenUntilNanos`.
+    /// Decides whether a write runs, waits or is rejected. Needed only once the deadline `writesOpenUntilNanos` has
+    /// passed.
     WriteVerdict verdict(long nowNanos);
 
     /// Whether no write may run now.
@@ -16,18 +18,18 @@ public interface DataGate {
         return nowNanos >= writesOpenUntilNanos() && !(verdict(nowNanos) instanceof WriteVerdict.Execute);
     }
 
-    /// Whether to execute, postpone or reject a read while writes are closed.
+    /// Decides whether a read runs, waits or is rejected while this node is not accepting writes.
     WriteVerdict readVerdict(long nowNanos);
 
     /// Whether replies are held until a quorum has the writes that they depend on.
     boolean holdsReplies();
 
-    /// The membership state used to supervise a long script; empty on a standalone data node.
+    /// Gives access to the failover state that decides whether a long script is killed; empty on a standalone node.
     default Optional<ScriptMember> scriptMember() {
         return Optional.empty();
     }
 
-    /// The always-open gate of a standalone node.
+    /// Always allows reads and writes. Used by standalone nodes.
     DataGate OPEN = new DataGate() {
         @Override
         public long writesOpenUntilNanos() {

@@ -16,7 +16,8 @@ public interface ProcessControl {
     /// Terminates the process immediately, without saving or cleaning up.
     void crash();
 
-    /// Exits immediately for SHUTDOWN NOSAVE during a script that has written. Unlike `crash`, this is a normal exit.
+    /// Exits immediately without saving. Used when SHUTDOWN NOSAVE interrupts a script that has changed data.
+    /// Unlike `crash`, this is a normal exit.
     void abandon();
 
     /// Whether a graceful shutdown is in progress.

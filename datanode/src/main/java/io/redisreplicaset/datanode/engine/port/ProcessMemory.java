@@ -2,13 +2,13 @@ package io.redisreplicaset.datanode.engine.port;
 
 /// The memory that the process uses outside the store: the Java heap, Netty's buffers, and native allocations.
 public interface ProcessMemory {
-    /// Reports no usage, for an engine that shares its process.
+    /// Always reports 0 bytes. Used when the server does not have the JVM to itself.
     ProcessMemory NONE = () -> 0;
 
     /// The bytes in use outside the data store. Cheap enough to call every millisecond.
     long usedBytes();
 
-    /// Growth since the last [#shrink], which is probably garbage.
+    /// An estimate of the memory that a GC would free: the amount by which usage has grown since the last [#shrink].
     default long reclaimableBytes() {
         return 0;
     }

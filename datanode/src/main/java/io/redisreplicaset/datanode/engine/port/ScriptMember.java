@@ -1,13 +1,14 @@
 package io.redisreplicaset.datanode.engine.port;
 
-/// The replica set membership operations needed to supervise a long script.
+/// Lets the code that supervises a long script read this node's failover state, and make it step down as master.
 public interface ScriptMember {
     BusyLimits.MemberState memberState(long nowNanos);
 
-    /// Whether the master's lease has expired, and writes are waiting for heartbeats to renew it.
+    /// Whether the master's lease (its time-limited right to accept writes) has expired, so that writes wait for
+    /// heartbeats to renew it.
     boolean awaitsLease(long nowNanos);
 
-    /// Whether a switchover pause is the only reason that writes are closed.
+    /// Whether writes are blocked only because the operator has paused them for a planned change of master.
     boolean isOnlyPaused(long nowNanos);
 
     /// Gives up the master's role if there are peers, so that one of them takes over.

@@ -5,40 +5,43 @@ import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
 import java.util.Optional;
 
-/// Replication's interface to replica set membership. A standalone node uses [#NONE].
+/// Lets the replication code check the replica set's rules, such as which nodes may sync, and report its progress. A
+/// standalone node uses [#NONE].
 public interface SetMembership {
     boolean isMember();
 
-    /// Whether this node may append its own commands (expiry, PING, GETACK) to the replication stream. In a replica set
-    /// only the current master may: a fenced node's stream would diverge from its successor's.
+    /// Whether this node may add its own commands (expiry DELs, PING, GETACK) to the replication stream. In a
+    /// replica set only the current master may. A demoted master that did so would diverge from the new one.
     boolean producesStream();
 
-    /// The membership handshake that this node sends to its upstream; empty if it sends none.
+    /// The message with which this node identifies itself to its master as part of the replica set; empty on a
+    /// standalone node.
     Optional<ReplicaHello> hello();
 
-    /// The internal password for authenticating to an upstream in the replica set; empty on a standalone node.
+    /// The password with which this node logs in to the node that it replicates from; empty on a standalone node.
     Optional<InternalPassword> password();
 
-    /// Handles the epoch in the upstream's handshake reply. On false, the caller closes the link and retries later.
+    /// Whether this node may replicate from a server that reported this epoch (election term) in the handshake. If
+    /// not, the caller disconnects and retries later.
     boolean upstreamAnswered(long upstreamEpoch);
 
-    /// Handles a replica's membership handshake.
+    /// Handles the message with which a connecting replica identifies itself as part of the replica set.
     ///
-    /// @return the whole reply, with its leading `+` or `-`
+    /// @return the reply, including its leading `+` or `-`
     String onReplicaHello(ReplicaHello hello);
 
-    /// Checks whether a member replica may get a full sync. Returns empty if so, otherwise the error without its
-    /// leading `-`.
+    /// Checks whether a node of the replica set may get a full sync. Returns empty if it may, or else the error
+    /// reply without its leading `-`.
     ///
     /// @param requestedOffset the last offset that the replica claims to have; -1 if it requested a full sync
     Optional<String> refusalOfFullSync(ReplicaHello replica, long requestedOffset);
 
-    /// Records an acknowledgement from a direct or chained replica.
+    /// Records that a replica or sub-replica has acknowledged `offset`.
     ///
-    /// @return whether it is plausible; if not, the caller closes the link
+    /// @return false if the ack is invalid; the caller then disconnects the replica
     boolean acked(String nodeId, long epoch, long offset);
 
-    /// The acknowledgement that may be sent to the upstream now, if any.
+    /// The replication ack that this replica may send to its master now; empty if it must not send one.
     Optional<ReplicaSide.Ack> ack();
 
     /// Whether to acknowledge after each event-loop iteration that applied commands, instead of once per second.
@@ -57,8 +60,9 @@ public interface SetMembership {
     /// [ReplicaSide#upstreamCommitted].
     default void upstreamCommitted(long offset) {}
 
-    /// Whether an epoch marker on [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL] is a valid
-    /// continuation of this node's stream. Checked first, so that an invalid marker is never counted as applied.
+    /// Validates an epoch marker: the message on [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL]
+    /// with which a new master starts its term. Returns whether that term may follow this node's data. Call it
+    /// before applying the marker, so that an invalid one never advances the offset.
     boolean mayContinueWith(String markerText);
 
     /// Whether other nodes may depend on this node's data. If so, it is kept until a full sync has completely arrived.
@@ -70,19 +74,19 @@ public interface SetMembership {
     /// Called when a replicated command was rejected here without changing the data.
     void commandRefused();
 
-    /// Handles an epoch marker ([io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL]) from the replication
-    /// stream or a loaded snapshot.
+    /// Records the start of a master's term, as announced in the replication stream (on
+    /// [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL]) or in a loaded RDB.
     ///
-    /// @return whether it is a valid continuation; if not, the caller closes the link
+    /// @return false if that term cannot follow this node's data; the caller then closes the replication link
     boolean markerApplied(String text, long endOffset);
 
-    /// Whether a received snapshot may replace this node's data.
+    /// Whether the RDB of a full sync may replace this node's data.
     ///
-    /// @param marker the epoch marker from the RDB's aux field
+    /// @param marker the RDB aux field that names the epoch (election term) of its data
     boolean mayReplaceDataBy(Optional<String> marker, long offset);
 
-    /// The last epoch marker (the stream entry with which a master begins its epoch), to store in this node's RDB
-    /// files; empty if there is none.
+    /// The replication stream entry with which the latest master began its term; empty if there is none. It is
+    /// saved in this node's RDB files.
     Optional<String> markerText();
 
     /// The link to the upstream came up, went down, or completed a sync.

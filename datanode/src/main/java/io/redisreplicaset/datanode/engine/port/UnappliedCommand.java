@@ -40,7 +40,7 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
         name = Ascii.lowerCase(name);
     }
 
-    /// For a command known only by name, which is assumed to be a write.
+    /// Records the failure of a command that this node does not recognize. It is assumed to be a write.
     public UnappliedCommand(String name, String error) {
         this(name, error, false);
     }

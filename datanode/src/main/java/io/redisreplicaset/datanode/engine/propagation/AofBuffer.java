@@ -9,10 +9,12 @@ import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 
-/// Buffers writes for the AOF, on the command execution path.
+/// Collects writes in memory as commands run, until they are written to the AOF.
 ///
-/// Unlike the replication stream, it also has the writes of a node without replicas and of a replica's own clients, and
-/// it has no Pub/Sub messages or pings. A *position* is the number of requests that have written so far.
+/// It differs from the replication stream in three ways. It is filled even without replicas, it includes local writes
+/// on a replica, and it omits Pub/Sub messages and pings.
+///
+/// A *position* in this buffer is the number of write requests so far.
 public final class AofBuffer {
     private static final byte[] SELECT = Ascii.bytes("SELECT");
     private static final byte[] MULTI = Ascii.bytes("MULTI");
@@ -39,7 +41,7 @@ public final class AofBuffer {
     private long position;
     private long countedBytes;
 
-    // The following fields reflect the AOF writer's settings and state.
+    // Whether the AOF is enabled. The AOF writer keeps this field and those below up to date.
     private boolean isOn;
     private boolean isReplaying;
     private boolean stampsTime;
@@ -72,9 +74,10 @@ public final class AofBuffer {
         return isOn && !isReplaying;
     }
 
-    /// Returns the buffer for the current request's next write, adding a SELECT if needed.
+    /// Returns the buffer to which the next write command must be added. First adds a SELECT if the database has
+    /// changed.
     ///
-    /// @param hasReply whether a client gets a reply for the write; false for replicated writes
+    /// @param hasReply whether a client gets a reply for the write; false for writes from the master
     PropagationBuffer next(int database, boolean hasReply) {
         if (changes++ == 0) {
             firstDatabase = database;
@@ -107,7 +110,8 @@ public final class AofBuffer {
             recount();
             position++;
             if (isOfClient) {
-                // Memory now has a client's write that the disk lacks, so the AOF on disk must no longer be preferred.
+                // A failed full sync can leave the old AOF protected from being overwritten. Lift that protection,
+                // because this client's write must reach the disk.
                 allowOverwritingFiles.run();
             }
             if (isOfClient && (holdsReplies || isCongested())) {
@@ -138,7 +142,8 @@ public final class AofBuffer {
         }
     }
 
-    /// Charges unwritten commands to the query buffer budget, because a small heap has no other space for them.
+    /// Counts the commands that wait for the disk against the memory limit for client requests. A small heap has no
+    /// space for a separate allowance.
     private void recount() {
         long heapBytes = waiting.heapBytes() + takenHeapBytes;
         queryBufferBudget.resized(countedBytes, heapBytes);
@@ -150,7 +155,8 @@ public final class AofBuffer {
         return bytes() > limitBytes;
     }
 
-    /// Whether applying the replication stream must wait for the AOF.
+    /// Whether this replica must pause applying its master's writes, because its AOF is being loaded or its disk is
+    /// too far behind.
     public boolean holdsUpstream() {
         return isReplaying || isCongested();
     }
@@ -217,7 +223,7 @@ public final class AofBuffer {
         stampsTime = wanted;
     }
 
-    /// Sets whether the reply to a write is held until [ReplyGate#journaled] reports that the write is in the AOF.
+    /// Sets whether the reply to a write waits until that write is in the AOF. [ReplyGate#journaled] then sends it.
     public void holdsReplies(boolean wanted) {
         holdsReplies = wanted;
     }

@@ -14,8 +14,10 @@ public final class BackPressure {
         this.stream = stream;
     }
 
+    /// Sets the replication offset at which client writes must wait for the replicas to catch up.
+    ///
     /// @param offset `Long.MAX_VALUE` for no limit
-    /// @param isStuck the replicas have made no progress for so long that writes are refused instead of held
+    /// @param isStuck true to reject those writes instead, because the replicas have made no progress for too long
     public void limit(long offset, boolean isStuck) {
         limitOffset = offset;
         refuses = isStuck;

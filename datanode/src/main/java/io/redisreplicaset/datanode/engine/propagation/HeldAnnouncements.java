@@ -4,7 +4,8 @@ import io.redisreplicaset.datanode.command.client.Connection.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The output that the [ReplyGate] still holds for a subscriber when a switchover hands it off to the next master.
+/// Pub/Sub messages that the [ReplyGate] had not yet sent to a subscriber when its connection was moved to the new
+/// master.
 public final class HeldAnnouncements {
     private final List<Outgoing> output = new ArrayList<>();
     private long offset;
@@ -14,12 +15,12 @@ public final class HeldAnnouncements {
         offset = Math.max(offset, requiredOffset);
     }
 
-    /// The held output, in delivery order.
+    /// The unsent messages, in delivery order.
     public List<Outgoing> output() {
         return output;
     }
 
-    /// The replication offset that the next master must have reached to send the output.
+    /// The new master may send these messages only if it has all writes up to this replication offset.
     public long offset() {
         return offset;
     }

@@ -21,14 +21,14 @@ public final class Propagation {
     private static final byte[] EXEC = Ascii.bytes("*1\r\n$4\r\nEXEC\r\n");
     private static final int NO_DATABASE = -1;
 
-    /// From this size on, the replication stream and the AOF buffer share one copy of an argument.
+    /// Arguments of at least this size are copied only once, and that copy is shared by replication and the AOF.
     private static final int SHARED_BYTES = 64 * 1024;
 
     private final ReplicationStream stream;
     private final AofBuffer aofBuffer;
     private final PropagationBuffer gathered = new PropagationBuffer();
 
-    /// The SELECT for the request's first write, which precedes MULTI.
+    /// Holds the SELECT for the request's first write. It is kept separately so that it can be sent before MULTI.
     private final PropagationBuffer opening = new PropagationBuffer();
 
     /// The database selected in the replication stream; reset to unknown when a new replica starts reading it.
@@ -45,7 +45,7 @@ public final class Propagation {
         this.stream = stream;
     }
 
-    /// Sets the condition under which local writes are not replicated, because this node does not produce the stream.
+    /// Sets the condition under which this node's own writes are not replicated, for example while it is a replica.
     public void closedWhile(BooleanSupplier condition) {
         isClosed = condition;
     }
@@ -56,8 +56,8 @@ public final class Propagation {
         skipsAof = toAof;
     }
 
-    /// Sets whether the current request's writes still go to the replication stream although this master was
-    /// demoted after the first of them. A failover may promote this node, so its data must match its stream.
+    /// Lets a request keep adding writes to the replication stream after this master was demoted halfway through
+    /// it. The node may be promoted again, so its stream must contain every change to its data.
     public void staysOpen(boolean wanted) {
         staysOpen = wanted;
     }
@@ -77,7 +77,8 @@ public final class Propagation {
         return streamDatabase;
     }
 
-    /// The heap that the buffered writes need: the maximum over this node, a replica and an AOF replay.
+    /// The heap needed for the current request's buffered writes. A replica and an AOF replay must buffer them too,
+    /// so this returns the largest of the three amounts.
     public long gatheredBytes() {
         return Math.max(
                 HeapBudget.ofChanges(changes, gathered.bytes()) + aofBuffer.gatheredBytes(), aofBuffer.replayBytes());
@@ -110,7 +111,8 @@ public final class Propagation {
                 if (in.isInTransaction()) {
                     gathered.add(in.request());
                 } else {
-                    // No copy is needed: this is the request's last write, and the commit follows directly.
+                    // Do not copy the request: it is appended to the replication stream right after this, while its
+                    // bytes are still valid.
                     gathered.addBorrowed(in.request());
                 }
             }
@@ -120,8 +122,8 @@ public final class Propagation {
         }
     }
 
-    /// The commands to propagate instead of the request. For a large request, one copy that the stream and the AOF
-    /// share.
+    /// The commands to replicate in place of the request, if any. For a large request, returns a single copy of it
+    /// that replication and the AOF can share.
     private static List<Rewrite> shared(Invocation in) {
         Request request = in.request();
         if (!in.changes().propagatesVerbatim()
@@ -168,7 +170,7 @@ public final class Propagation {
         }
         if (!staysOpen && isClosed.getAsBoolean()) {
             clear();
-            // The discarded commands may have included a SELECT.
+            // A SELECT may have been discarded too, so make the next write send a new one.
             forgetDatabase();
             return false;
         }

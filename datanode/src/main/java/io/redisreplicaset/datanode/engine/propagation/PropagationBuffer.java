@@ -79,7 +79,7 @@ final class PropagationBuffer {
         last.raw(LINE_END);
     }
 
-    /// Adds the last request of a batch, without copying it if it is large.
+    /// Adds a final request to the buffer. A large request is referenced instead of copied.
     ///
     /// @param request must stay unchanged until [#appendTo], which must be the next call
     void addBorrowed(Request request) {
@@ -102,7 +102,8 @@ final class PropagationBuffer {
         copy(bytes, 0, bytes.length);
     }
 
-    /// Appends `other`, moving its full chunks instead of copying them. The caller must then clear `other`.
+    /// Appends the contents of `other`, taking over its memory where possible to avoid copying. The caller must
+    /// then clear `other`.
     void addAll(PropagationBuffer other) {
         if (!other.chunks.isEmpty()) {
             endChunk();

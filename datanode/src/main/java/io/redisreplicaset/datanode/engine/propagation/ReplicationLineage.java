@@ -23,10 +23,12 @@ public final class ReplicationLineage {
     private ReplicationHistory history;
     private @Nullable ReplicationId lastGeneratedId;
 
-    /// Whether another node may know this replication id. Only then is a partial resync worth requesting.
+    /// Whether any other node may know this node's replication ID. If none does, asking for a partial resync is
+    /// pointless.
     private boolean isShared;
 
-    /// Whether the end of the stream came from an upstream. If so, `upstreamDatabase` is its selected database.
+    /// Whether the latest replication data was received from a master rather than produced here. If so,
+    /// `upstreamDatabase` is the database that the master last selected.
     private boolean isUpstreams;
 
     private int upstreamDatabase;
@@ -44,7 +46,8 @@ public final class ReplicationLineage {
         return drawn;
     }
 
-    /// Whether this process generated the current replication id, so that no other server can be its master.
+    /// Whether this process generated the current replication ID, rather than receiving it from a master or loading
+    /// it from disk.
     public boolean isOwn() {
         return history.id().equals(lastGeneratedId);
     }
@@ -90,8 +93,8 @@ public final class ReplicationLineage {
         isShared = true;
     }
 
-    /// Drops the backlog and changes the replication id, which rules out partial resync. Used if no replica needs the
-    /// backlog, or if an aborted load left the data inconsistent with it.
+    /// Drops the replication backlog and changes the replication ID, so that no partial resync is possible. Used
+    /// when no replica needs the backlog, or when the data no longer matches it after an aborted load.
     public void forget() {
         stream.disableBacklog();
         renew();
@@ -114,7 +117,8 @@ public final class ReplicationLineage {
     /// Switches to a new replication id on promotion to master, keeping the old one as the previous id.
     public void promoted() {
         if (isShared) {
-            // Without a backlog the offset would not advance, and different snapshots would claim the same offset.
+            // Enable the backlog, because writes advance the replication offset only if there is one. Otherwise RDBs
+            // with different data could have the same offset.
             stream.enableBacklog();
         }
         history = history.promotedAt(offset(), freshId());
@@ -122,7 +126,8 @@ public final class ReplicationLineage {
         propagation.forgetDatabase();
     }
 
-    /// Sets whether this master relays an external source's stream instead of producing its own.
+    /// Sets whether this master forwards the writes of an external Redis server that it is importing, instead of
+    /// replicating its own.
     public void relays(boolean wanted) {
         isUpstreams = wanted;
         propagation.forgetDatabase();
@@ -131,7 +136,8 @@ public final class ReplicationLineage {
     /// Called when this node starts to replicate from another one.
     public void demoted() {
         if (isUpstreams) {
-            // Already a replica, or loaded as one: `upstreamDatabase` is still correct.
+            // This node's data already came from a master, so the selected database (`upstreamDatabase`) needs no
+            // update.
             return;
         }
         upstreamDatabase = Math.max(0, propagation.streamDatabase());

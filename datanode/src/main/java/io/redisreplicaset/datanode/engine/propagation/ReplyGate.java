@@ -14,12 +14,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Holds client output until a quorum has the writes that it depends on, and until the AOF has them if the [AofBuffer]
-/// requires it.
+/// Delays client output until a quorum has the writes that it depends on. If the [AofBuffer] requires it, the output
+/// also waits for the AOF.
 ///
-/// A reply waits for the replication offset at which it was produced. That includes reads, which may show an
-/// uncommitted write. An *announcement* (a Pub/Sub message, keyspace event or invalidation) is produced before its
-/// write is in the stream, and gets its offset from the next [#stamp]. A replica holds announcements, but no replies.
+/// A reply waits until a quorum reaches the replication offset at which it was produced. Reads wait too, because they
+/// may show an unacknowledged write.
+///
+/// Pub/Sub messages, keyspace events and invalidations are called *announcements* here. They are produced before their
+/// write has an offset, so [#stamp] assigns one later. A replica delays only announcements.
 ///
 /// One FIFO queue serves all clients, which keeps each client's output in order.
 public final class ReplyGate {
@@ -29,7 +31,8 @@ public final class ReplyGate {
     /// The object overhead of each queued reply.
     private static final int ENTRY_BYTES = 192;
 
-    /// The placeholder offset of a push message whose write may not be in the stream yet.
+    /// Marks a delayed Pub/Sub message whose replication offset is not known yet, because the write that caused it
+    /// may still be running.
     private static final long UNSTAMPED = Long.MAX_VALUE;
 
     private static final byte[] NO_QUORUM =
@@ -71,11 +74,11 @@ public final class ReplyGate {
     private long maxDelayNanos;
     private long firstCommitDeadlineNanos = Long.MIN_VALUE;
 
-    // AOF positions: the one that new replies wait for, and the one that has been written.
+    // New replies are delayed until the AOF has been written up to this position.
     private long awaitedPosition;
     private long journaledPosition;
 
-    /// Whether output is held for a quorum at all.
+    /// Sets whether client output waits until a quorum has acknowledged the writes that it depends on.
     public void on(boolean wanted) {
         isOn = wanted;
         release();
@@ -89,13 +92,14 @@ public final class ReplyGate {
         timeoutNanos = millis * 1_000_000;
     }
 
-    /// No reply times out before `deadlineNanos` while a new master has committed nothing: its replicas have to
-    /// reconnect first, and may need a full sync.
+    /// Gives a new master until `deadlineNanos` to get its first quorum of acks. Waiting replies do not time out
+    /// meanwhile, because the replicas must reconnect and may need a full sync.
     void awaitFirstCommitUntil(long deadlineNanos) {
         firstCommitDeadlineNanos = deadlineNanos;
     }
 
-    /// Restarts the timeout of all held replies, because this data node or a peer is busy and delays acknowledgements.
+    /// Restarts the timeout of all replies that wait for replica acks. Used when a long command, here or on another
+    /// node, delays those acks.
     ///
     /// @param maxNanos the maximum extension of any reply's timeout
     public void extendTimeouts(long maxNanos, long nowNanos) {
@@ -103,12 +107,14 @@ public final class ReplyGate {
         maxDelayNanos = maxNanos;
     }
 
-    /// How much longer than the quorum timeout a commit may take now; see [#extendTimeouts].
+    /// The extra time that replies may currently wait for replica acks, because a node is running a long command.
+    /// See [#extendTimeouts].
     public long extensionNanos(long nowNanos) {
         return nowNanos < delayedUntilNanos ? maxDelayNanos : 0;
     }
 
-    /// Whether replies wait for a quorum, and no quorum has acknowledged anything since this node became master.
+    /// Whether this master is still waiting for its first quorum of acks since its promotion. Always false if
+    /// writes need no quorum.
     public boolean hasCommittedNothing() {
         return isOn && committedOffset == 0;
     }
@@ -127,14 +133,14 @@ public final class ReplyGate {
         return queue.size();
     }
 
-    /// The highest offset that a held push message has waited for.
+    /// The replication offset that a quorum must reach before all delayed Pub/Sub messages can be sent.
     public long awaitedOffset() {
         return awaitedOffset;
     }
 
-    /// Sends or holds the replies to one batch of requests.
+    /// Sends the replies to a batch of requests, or queues them if they must wait for replica acks or the AOF.
     ///
-    /// @param touchedData some of the requests read or wrote keys
+    /// @param touchedData whether any of the requests read or wrote keys
     public void pass(Client client, RespWriter replies, boolean touchedData, long offset, long nowNanos) {
         if (replies.length() == 0) {
             return;
@@ -162,8 +168,8 @@ public final class ReplyGate {
         }
     }
 
-    /// Sends a push message that needs no commit, such as a MONITOR line. It waits only for the client's earlier
-    /// output.
+    /// Sends a message that need not wait for replica acks, such as a MONITOR line. It still queues behind the
+    /// client's earlier output.
     public void deliver(Client client, byte[] bytes, int offset, int length) {
         if (client.heldBytes() == 0) {
             client.connection().send(bytes, offset, length);
@@ -173,7 +179,8 @@ public final class ReplyGate {
         client.connection().enforceOutputLimit();
     }
 
-    /// Sends a Pub/Sub message, keyspace event or invalidation, or holds it until its write is committed.
+    /// Sends a Pub/Sub message, keyspace event or invalidation. If writes need a quorum, the message first waits
+    /// until a quorum has the write that caused it.
     public void announce(Client client, byte[] bytes, int offset, int length) {
         if (!holdsAnnouncementsFor(client)) {
             deliver(client, bytes, offset, length);
@@ -211,9 +218,10 @@ public final class ReplyGate {
         return !unstamped.isEmpty();
     }
 
-    /// Assigns an offset to the push messages held since the last call. Must not be called during a request.
+    /// Sets the replication offset that a quorum must reach before the newly queued Pub/Sub messages are sent. Must
+    /// not be called during a request.
     ///
-    /// @param offset a replication offset that includes their writes
+    /// @param offset an offset that includes the writes that caused those messages
     public void stamp(long offset, long nowNanos) {
         lastDeadlineNanos = nowNanos + timeoutNanos;
         for (Held held : unstamped) {
@@ -232,8 +240,9 @@ public final class ReplyGate {
         }
     }
 
-    /// Sends the held replies and push messages whose writes a quorum now has, up to the given replication offsets.
-    /// The two are equal on a master; `Long.MAX_VALUE` holds nothing back.
+    /// Sends the output that was waiting for a quorum: replies up to the replication offset `forReplies`, and
+    /// Pub/Sub messages up to `forAnnouncements`. On a master both offsets are equal. `Long.MAX_VALUE` sends
+    /// everything.
     public void committed(long forReplies, long forAnnouncements) {
         committedOffset = forReplies;
         announceableOffset = forAnnouncements;
@@ -282,8 +291,11 @@ public final class ReplyGate {
         }
     }
 
-    /// Disconnects clients whose held output has timed out: otherwise later replies would be mismatched, and
-    /// subscribers would not notice the gap. Clients that await a command's outcome get `-NOQUORUM` first.
+    /// Disconnects clients whose output has waited too long for replica acks. Those that await a command's reply
+    /// get `-NOQUORUM` first.
+    ///
+    /// Just dropping the output would be unsafe: clients would match later replies to the wrong requests, and
+    /// subscribers would silently miss messages.
     public void expire(long nowNanos) {
         Held first = queue.peekFirst();
         if (!isOn || first == null || !isOverdue(first, nowNanos)) {
@@ -312,8 +324,8 @@ public final class ReplyGate {
         return held.offset != UNSTAMPED && nowNanos - held.deadlineNanos > extensionNanos(nowNanos);
     }
 
-    /// The held output that the next master can send after a handoff: that of clients with no held reply to a data
-    /// command.
+    /// Returns each client's unsent messages, for the new master to deliver after a switchover. Clients that still
+    /// await the reply to a read or write are left out.
     ///
     /// @param streamOffset the current replication offset
     public Map<Client, HeldAnnouncements> transferable(long streamOffset) {
@@ -365,7 +377,8 @@ public final class ReplyGate {
         drop(clientsWith(_ -> true));
     }
 
-    /// Disconnects all clients with held push messages, because a full sync makes their offsets meaningless.
+    /// Disconnects all clients whose Pub/Sub messages still wait for a quorum. After a full sync, the replication
+    /// offsets that they wait for no longer apply.
     public void dropAnnouncements() {
         drop(clientsWith(held -> held.hasAnnouncement));
         awaitedOffset = 0;

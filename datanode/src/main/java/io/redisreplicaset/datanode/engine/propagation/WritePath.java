@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.engine.propagation;
 
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 
-/// The stages that follow an executed write: the replication stream, the AOF, and the wait of its reply for both.
+/// The components that handle a write after it has run. They send it to the replicas and the AOF, and delay its reply
+/// until it is safe.
 public record WritePath(
         ReplicationStream stream,
         Propagation propagation,

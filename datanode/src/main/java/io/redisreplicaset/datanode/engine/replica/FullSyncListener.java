@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /// Callbacks for the outcome of a full sync.
 public interface FullSyncListener {
-    /// Returns why the complete RDB must not replace the current data; empty if it may.
+    /// Returns why the received RDB must not replace the current data; empty if it may.
     ///
-    /// @param marker the RDB's epoch marker
+    /// @param marker the RDB aux field that names the epoch (election term) of its data
     String refusal(Optional<String> marker);
 
     /// Called just before the new data is swapped in, to stop everything that reads the old data.

@@ -19,7 +19,8 @@ enum FullSyncLoadMode {
     BESIDE_THE_DATA,
     IN_A_FILE_FIRST;
 
-    /// The RDB does not state its memory use, or was written by a server that measures it differently.
+    /// Means that the memory needed for an RDB is unknown. Its `used-mem` field is missing, or comes from a server
+    /// that measures memory differently.
     static final long UNKNOWN = -1;
 
     /// When checking whether the new data fits beside the old, 1/16 is added to its size for fragmentation.

@@ -11,9 +11,10 @@ import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import java.util.Optional;
 
-/// A replica's sink: appends the upstream's bytes to its own replication stream, at the same offsets.
+/// Handles the data that a replica receives from its master, by appending it unchanged to the replica's own replication
+/// stream.
 ///
-/// @param idChanged called when the replication ID changes, which readers of the stream must learn
+/// @param idChanged called when the replication ID changes, so that sub-replicas can learn the new one
 public record ReplicaSink(
         ReplicationStream stream,
         AofBuffer aofBuffer,
@@ -48,12 +49,12 @@ public record ReplicaSink(
         return aofBuffer.file().syncedOffset();
     }
 
-    /// Does nothing: the warning is already logged, and the coordinator needs only the link state.
+    /// Does nothing. The warning is already in the log, and the operator needs to know only whether the link is up.
     @Override
     public void warned(String line) {}
 
-    /// Never rejects a full sync before the transfer: which replica set and epoch it comes from is known only once
-    /// the RDB has been read.
+    /// Always lets the full sync start. Its origin can be checked only later, because that information is inside
+    /// the RDB.
     @Override
     public Optional<String> fullSyncRefusal(Optional<ReplicationId> id, long offset) {
         return Optional.empty();
@@ -114,7 +115,7 @@ public record ReplicaSink(
     public void markerApplied(String marker, byte[] bytes, int offset, int length) {
         applied(bytes, offset, length);
         if (!membership.markerApplied(marker, stream.offset())) {
-            // Unreachable: `mayContinueWith` accepted this marker before it was executed.
+            // Cannot happen: `mayContinueWith` has already validated the same value.
             throw new IllegalStateException("epoch marker rejected after it passed validation: " + marker);
         }
     }

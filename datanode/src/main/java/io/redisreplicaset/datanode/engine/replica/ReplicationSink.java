@@ -7,8 +7,8 @@ import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.HandshakeParameters;
 import java.util.Optional;
 
-/// The sink for data received over a replication link. A replica adopts the upstream's ID and offsets; an importing
-/// master relays the data into its own replication stream.
+/// Handles the data received over a replication link. A replica adopts its master's replication ID and offsets. A
+/// master that imports from an external Redis server forwards the data in its own replication stream.
 public interface ReplicationSink {
     /// Returns the parameters for the replication handshake.
     ///
@@ -18,7 +18,7 @@ public interface ReplicationSink {
     /// The PSYNC request to send to the upstream.
     PsyncRequest request();
 
-    /// Whether this node, as a master, wrote the replication stream that it asks to resume.
+    /// Whether this node is a former master that sends its own replication ID in PSYNC.
     boolean isAuthor();
 
     /// The offset applied so far, in the upstream's replication stream.
@@ -59,7 +59,7 @@ public interface ReplicationSink {
     /// before it is applied.
     boolean mayContinueWith(String marker);
 
-    /// Receives replication stream bytes whose commands have been applied.
+    /// Called with the raw bytes of replicated commands, after those commands have run.
     void applied(byte[] bytes, int offset, int length);
 
     void applied(Chunks bytes);
@@ -68,7 +68,8 @@ public interface ReplicationSink {
     /// [io.redisreplicaset.datanode.replication.CommitNotice].
     default void committed(long offset) {}
 
-    /// Receives the bytes of exactly one epoch marker, after it has been applied.
+    /// Called after an epoch marker (the replication stream entry that starts a master's term) was applied. The
+    /// bytes contain only that entry.
     void markerApplied(String marker, byte[] bytes, int offset, int length);
 
     /// Called when a replicated command cannot be applied; the link then closes.

@@ -2,11 +2,10 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-/// How long a replica has not applied its stream although there is something to apply. Pure.
+/// Measures how long a replica has been stalled: writes are waiting, but it applies none. Does no I/O.
 ///
-/// The evidence is either data that was read and is held back, or heartbeat replies of an upstream that is ahead. The
-/// second counts only while those replies keep arriving: a master that dies with unsent writes must not disqualify its
-/// replicas.
+/// Writes count as waiting if the replica has received them, or if its master's heartbeats report a higher offset. Only
+/// recent heartbeats count. Otherwise a master that died with unsent writes would make its replicas look stalled.
 final class StreamStall {
     static final String NOTHING_ARRIVES = "the upstream is ahead, but the link delivers nothing";
 
@@ -18,7 +17,7 @@ final class StreamStall {
     private long firstAheadNanos = NEVER;
     private long lastAheadNanos;
 
-    /// @param reportLastsNanos how long a heartbeat reply counts as evidence of a stall
+    /// @param reportLastsNanos how long to trust a heartbeat reply which says that the master is ahead of this replica
     StreamStall(long reportLastsNanos) {
         this.reportLastsNanos = reportLastsNanos;
     }

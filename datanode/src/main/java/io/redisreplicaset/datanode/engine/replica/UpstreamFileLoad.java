@@ -21,12 +21,11 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Disk-based full sync: writes the RDB to a file and validates it as it arrives. The old data is dropped and the file
-/// loaded only once it is complete and valid, so the old data is served during the transfer and memory never holds
-/// both.
+/// Disk-based full sync: writes the RDB to a file and validates it as it arrives. The old data is served until the file
+/// is complete. It is then dropped before the file is loaded, so memory never holds both data sets.
 ///
 /// ```
-///   take… --arrived--> flushing to disk --committed--> loading from disk --> renamed, if kept --> IN_PLACE
+///   receive --> flush to disk --> load from disk --> rename the file, if it is kept --> done
 /// ```
 final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Listener {
     private final Settings settings;
@@ -212,8 +211,8 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
                 return Progress.REFUSED;
             }
             target.empty();
-            // For a small RDB, make clients wait instead of replying -LOADING. Redis loads this many bytes before it
-            // serves any client, so its clients never see that error.
+            // While a small RDB loads, make clients wait instead of replying -LOADING. This matches Redis, which loads
+            // a file of this size without serving clients in between.
             if (open.size() < settings.getLong(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
                 target.holdClients();
             }
@@ -231,7 +230,8 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     private Progress finish(SnapshotLoad loaded) {
         if (keepsFile && !isRenaming) {
             isRenaming = true;
-            // Block saves until the rename is done, or this older file could overwrite a newer one.
+            // Block RDB saves until the received file has been renamed to `dbfilename`. Otherwise the rename could
+            // overwrite a newer save.
             target.enterLoading();
             disk.rename(directory, fileName, settings.get(Directives.DB_FILENAME), this::renamed);
         }

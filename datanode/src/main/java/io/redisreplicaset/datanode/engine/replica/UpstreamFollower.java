@@ -89,8 +89,8 @@ public final class UpstreamFollower {
         return stall;
     }
 
-    /// Records the offset in the upstream's heartbeat reply. A busy upstream has unsent data, so its lead is not a
-    /// stall.
+    /// Records the offset from the master's heartbeat reply, to detect stalled replication. Being behind does not
+    /// count while the master runs a long command, because it cannot send anything then.
     public void upstreamReported(long offset, boolean isBusy, long nowNanos) {
         stall.upstreamReported(link.isConnected() && !isBusy && offset > sink.offset(), nowNanos);
     }
@@ -124,7 +124,7 @@ public final class UpstreamFollower {
         return snapshot;
     }
 
-    /// Whether the old data is gone and the new is being read from this node's own disk.
+    /// Whether a full sync has already dropped the old data, and is now loading the received RDB from disk.
     public boolean isReplacingData() {
         UpstreamLoad running = load;
         return running != null && running.isIrreversible();
@@ -387,7 +387,7 @@ public final class UpstreamFollower {
         };
     }
 
-    /// Why the stream must wait; empty if it need not.
+    /// Why this replica must pause applying its master's writes; empty if it can continue.
     private String holdReason() {
         String ofEngine = engine.upstreamHoldReason();
         if (!ofEngine.isEmpty()) {
@@ -461,8 +461,9 @@ public final class UpstreamFollower {
         feed(new LinkEvent.ApplyFailed(streamError.what()));
     }
 
-    /// Whether this node sends PSYNC as a replica, a former master, or a master running FAILOVER. A replica set
-    /// member never counts as a former master: the operator assigns its upstream, and epochs validate that.
+    /// The role in which this node sends PSYNC: replica, former master, or master running FAILOVER. Only a
+    /// standalone node counts as a former master. In a replica set the operator assigns the master, and election
+    /// terms validate that choice.
     private LinkEvent.RequesterRole requesterRole() {
         if (handsOver) {
             return LinkEvent.RequesterRole.RESIGNING_MASTER;
@@ -479,8 +480,8 @@ public final class UpstreamFollower {
         writer.wantAck();
     }
 
-    /// Sends a probe that detects replication cycles. Replica set members skip it: the coordinator assigns their
-    /// upstreams.
+    /// Sends a probe to the master to detect a replication loop, such as A replicating from B and B from A. Not
+    /// needed in a replica set, where the operator sets the topology.
     public void sendProbe(String probe) {
         if (!membership.isMember()) {
             ack(probe);
@@ -500,8 +501,8 @@ public final class UpstreamFollower {
     private void ack(String probe) {
         UpstreamConnection open = connection;
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
-            // Send no ACK while a disk error pauses replication, or this replica would still count for
-            // `min-replicas-to-write`.
+            // Send no ACK while a disk error has paused replication, so that the master stops counting this replica
+            // towards `min-replicas-to-write`.
             if (!diskErrors.holdsStream()) {
                 writer.ack(open, sink.offset(), sink.syncedOffset(), link.upstreamIsMember(), probe);
             }
@@ -516,7 +517,7 @@ public final class UpstreamFollower {
         }
     }
 
-    /// Asks the upstream to report when `offset` is committed, unless that is known or asked for already.
+    /// Asks the master to report when a quorum has `offset`. Does nothing if that was already requested or reported.
     public void requestCommit(long offset) {
         UpstreamStream running = stream;
         if (running != null && running.hasToRequestCommit(offset)) {

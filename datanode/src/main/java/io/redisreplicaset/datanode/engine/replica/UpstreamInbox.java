@@ -28,12 +28,12 @@ final class UpstreamInbox {
         generation++;
     }
 
-    /// Passes the buffered bytes and then these to the reader, and buffers the unconsumed rest.
+    /// Passes any buffered input to `reader`, followed by `bytes`. Whatever the reader does not consume is buffered.
     void take(byte[] bytes, int from, int to, Reader reader) {
         if (keptLength == 0) {
             int before = generation;
             int taken = reader.read(bytes, from, to);
-            // The reader may have closed the connection, in which case the rest is dropped.
+            // Buffer the unread bytes, unless the reader has closed the connection (which changes `generation`).
             if (before == generation && from + taken < to) {
                 kept = Arrays.copyOfRange(bytes, from + taken, to);
                 keptLength = kept.length;

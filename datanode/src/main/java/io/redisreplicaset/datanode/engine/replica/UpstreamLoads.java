@@ -53,7 +53,8 @@ public final class UpstreamLoads {
         membership.onDataDiscarded();
     }
 
-    /// Forces a full sync after a replicated command failed. Data that an election may depend on is kept until then.
+    /// Forces a full sync after a replicated command failed. If a failover might need this node's data, the data is
+    /// kept until the full sync replaces it.
     void requireFullSync() {
         if (!membership.mustKeepData()) {
             discardHistory();
@@ -93,8 +94,8 @@ public final class UpstreamLoads {
 
     private UpstreamLoad forMember(RdbMetadata facts, UpstreamTarget target, long expectedBytes)
             throws UpstreamMemberLoad.Refusal {
-        // Trust the RDB's `used-mem` field only if a replica set member wrote it, which an epoch marker shows. Redis
-        // measures memory differently.
+        // Trust the RDB's `used-mem` field only if one of our nodes wrote the file, since Redis measures memory
+        // differently. Only our RDBs have the `marker` field.
         long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
         LoadMemoryBudget budget = memoryUse.loadBudget();
         return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {

@@ -110,7 +110,7 @@ final class UpstreamMemberLoad implements UpstreamLoad {
             }
             return progress != RdbReader.Progress.NEEDS_INPUT;
         } catch (RdbFormatException _) {
-            return true; // the real loader will report the same error
+            return true; // the error is reported later, when the whole RDB is loaded
         }
     }
 

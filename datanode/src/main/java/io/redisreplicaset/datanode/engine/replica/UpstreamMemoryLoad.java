@@ -16,7 +16,9 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
         this(loads, prepared(target, isAside), isAside, expectedBytes);
     }
 
-    /// @param target must already have dropped its data, unless `isAside`
+    /// Loads into a temporary keyspace if `isAside` is true, and otherwise into the live one.
+    ///
+    /// @param target for a load into the live keyspace, it must already have dropped the old data
     UpstreamMemoryLoad(SnapshotLoads loads, FullSyncListener target, boolean isAside, long expectedBytes) {
         this.target = target;
         this.isAside = isAside;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the replication stream and forwards its bytes unchanged to the [ReplicationSink]. If a command fails:
+/// Applies the master's replication stream and passes its bytes unchanged to the [ReplicationSink]. If a command fails:
 ///
 /// ```
 ///   member, read-only replica   the offset stops before the command, #applyError is set, and the link closes
@@ -52,7 +52,7 @@ final class UpstreamStream implements StreamReader.Applier {
     private boolean hasApplied;
     private boolean hasBegun;
 
-    /// The last offset that the upstream reported as held by a quorum, and the last one that this node asked about.
+    /// The latest offset that a quorum has acknowledged, as reported by the master.
     private long commitOffset = CommitNotice.UNTRACKED;
 
     private long requestedOffset;
@@ -67,11 +67,11 @@ final class UpstreamStream implements StreamReader.Applier {
     /// @param what a message that completes the sentence "this node …"
     record ApplyError(String what, Kind kind) {
         enum Kind {
-            /// The stream contains an epoch marker that does not continue this node's history.
+            /// The master announced an epoch (election term) that cannot follow this node's data.
             FOREIGN_MARKER,
             /// A command has failed, and changed nothing.
             REFUSED,
-            /// A command failed after data was changed, for example the second command of a transaction.
+            /// A command failed after part of its changes were made, for example in the middle of a transaction.
             HALF_APPLIED
         }
     }
@@ -129,7 +129,8 @@ final class UpstreamStream implements StreamReader.Applier {
         releaseIfOver();
     }
 
-    /// Frees the reader's buffers once the link is closed, but not during a read: a command can close the link.
+    /// Frees the read buffers once the replication link is closed. If a replicated command itself closed the link,
+    /// this waits until the current read has finished with them.
     private void releaseIfOver() {
         if (isOver && !isTaking) {
             reader.reset();
@@ -148,8 +149,9 @@ final class UpstreamStream implements StreamReader.Applier {
         return answer;
     }
 
-    /// Whether this node still has to ask the upstream to report when a quorum has `offset`. False if the upstream
-    /// has never sent such a report: it may be an older release, which would close the link on the request.
+    /// Whether this replica still has to ask its master to report when a quorum has `offset`. A master that has
+    /// never sent such a report is not asked. It may be an older release, which would disconnect on the unknown
+    /// request.
     boolean hasToRequestCommit(long offset) {
         return offset > commitOffset && offset > requestedOffset;
     }
@@ -172,7 +174,8 @@ final class UpstreamStream implements StreamReader.Applier {
         }
         if (request.count() > 0) {
             if (!hasBegun) {
-                // A command came before any quorum offset, so this upstream does not report them: stop waiting for one.
+                // A master that reports quorum progress does so before its first command. This one did not, so do not
+                // wait for such reports.
                 committed(CommitNotice.UNTRACKED);
             }
             noteMarker(request);

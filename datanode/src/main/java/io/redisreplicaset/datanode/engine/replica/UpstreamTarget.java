@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /// Replaces a replica's data and replication position in a full sync, and disconnects its own replicas.
 final class UpstreamTarget implements FullSyncListener {
-    /// How long clients block on a small RDB load before they get -LOADING, in case the disk hangs.
+    /// While a small RDB loads, clients wait instead of getting -LOADING. This limits that wait, in case the disk
+    /// hangs.
     private static final long BRIEF_NANOS = 2_000_000_000;
 
     private final Clock clock;
@@ -49,8 +50,9 @@ final class UpstreamTarget implements FullSyncListener {
         this.offset = offset;
     }
 
-    /// Prepares a load into a temporary keyspace. The old data is served meanwhile only if it is merely stale: it has
-    /// the same replication ID, or this node is a replica set member. Other data might contradict the new data.
+    /// Prepares to load a full sync into a temporary keyspace. Clients may keep reading the old data if it is just
+    /// an older version of the new data. That is the case in a replica set, or if the replication ID is the same.
+    /// Otherwise they get -LOADING.
     void loadsAside() {
         boolean isOfThisHistory =
                 id.isPresent() && id.get().equals(lineage.history().id());
@@ -60,11 +62,12 @@ final class UpstreamTarget implements FullSyncListener {
         log.notice("MASTER <-> REPLICA sync: Loading DB in memory, alongside the old data");
     }
 
-    /// Drops the old data and stops everything that reads its replication stream.
+    /// Drops the old data before a full sync is loaded. First disconnects sub-replicas and stops everything else
+    /// that depends on that data.
     void empty() {
         log.notice("MASTER <-> REPLICA sync: Loading DB in memory");
         stopReaders.run();
-        // A running snapshot would keep the old data's memory from being freed.
+        // End any running snapshot, because it would keep the old data in memory.
         dataset.keyspace().memory().endSnapshot();
         lineage.forget();
         dataset.dropData();
@@ -96,15 +99,15 @@ final class UpstreamTarget implements FullSyncListener {
         membership.applied(offset);
         facts.marker().ifPresent(marker -> {
             if (!membership.markerApplied(marker, offset)) {
-                // Unreachable: `mayReplaceDataBy` accepted this marker before the swap.
+                // Cannot happen: `mayReplaceDataBy` validated the same value before the data was replaced.
                 throw new IllegalStateException(
                         "the RDB's epoch marker was rejected after it passed validation: " + marker);
             }
         });
     }
 
-    /// Cleans up after a failed full sync. If the old data was dropped, the partial load is dropped too, and a member
-    /// reports that it has no data.
+    /// Cleans up after a failed full sync. If the old data is already gone, the partly loaded keys are dropped too.
+    /// A node in a replica set then reports that it has no data.
     @Override
     public void failed() {
         exitLoading();

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Encodes and sends a replica's messages to its upstream: handshake, acks and keepalives.
 final class UpstreamWriter {
-    /// The maximum number of downstream nodes whose acks are relayed. No replica set has more voters.
+    /// The maximum number of sub-replicas whose acks are forwarded to the master. No replica set has more voting
+    /// nodes than this.
     private static final int MAX_RELAYED = 64;
 
     private static final byte[] OLD_SYNC = Ascii.bytes("SYNC\r\n");
@@ -81,9 +82,10 @@ final class UpstreamWriter {
         return isAckWanted;
     }
 
-    /// Sends REPLCONF ACK. An upstream that is a member also gets `replicaset-ack`, which adds the node ID and epoch.
+    /// Sends REPLCONF ACK. Within a replica set it also sends `REPLCONF replicaset-ack`, which adds this node's ID
+    /// and epoch (election term).
     ///
-    /// @param probe the token for detecting a replication cycle; empty for none
+    /// @param probe a token for detecting replicas that replicate from each other in a loop; empty for none
     void ack(UpstreamConnection to, long offset, long syncedOffset, boolean isMember, String probe) {
         isAckWanted = false;
         writer.clear();

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /// upstream, each replica forwards it, and a node that receives its own probe disconnects from its upstream. The probe
 /// is a suffix of an ACK, `PROBE <run id>:<hops>`. Redis ignores it, so a cycle through a redis-server is not detected.
 final class CycleProbes {
-    /// The hop limit, which stops a probe that has entered a cycle of other nodes.
+    /// A probe is dropped after this many hops. Otherwise it could circle forever in a replication loop that does
+    /// not include its sender.
     private static final int MAX_LINKS = 64;
 
     private static final Pattern PROBE = Pattern.compile("([0-9a-f]{40}):(\\d{1,2})");

@@ -47,7 +47,8 @@ final class Failover {
     private final UpstreamFollower follower;
     private Stage stage = new Stage.None();
 
-    /// The offset in the PSYNC FAILOVER that promoted this node. With FORCE it can be ahead of this node's own.
+    /// The old master's offset, from the PSYNC FAILOVER that promoted this node. After FAILOVER FORCE it can be
+    /// higher than this node's own offset.
     private String grantedOffset = "";
 
     Failover(
@@ -229,7 +230,7 @@ final class Failover {
             throw new ErrorReply(OF_A_SET);
         }
         if (isUnderWay()) {
-            return; // the caller rejects this PSYNC, like any other during a FAILOVER
+            return; // this node is running FAILOVER itself, so the caller rejects the PSYNC
         }
         if (!replication.isReplica() && !hasTakenOver(in)) {
             throw new ErrorReply("ERR PSYNC FAILOVER can't be sent to a master.");
@@ -242,7 +243,8 @@ final class Failover {
         replication.promote();
     }
 
-    /// Whether this repeats a granted PSYNC FAILOVER whose reply was lost. Rejecting it would leave two masters.
+    /// Whether the old master is retrying a PSYNC FAILOVER that has already promoted this node, because the reply
+    /// was lost. If the retry were rejected, the old master would resume its role and there would be two masters.
     private boolean hasTakenOver(Invocation in) {
         return lineage.history().id2().isPresent()
                 && in.text(1).equalsIgnoreCase(lineage.secondId())

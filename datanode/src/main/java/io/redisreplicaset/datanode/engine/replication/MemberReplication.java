@@ -6,8 +6,8 @@ import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.membership.Upstream;
 
-/// The replication operations that replica set membership uses. Each takes effect before it returns, as far as the
-/// ordering of membership effects requires.
+/// The operations with which the failover logic controls replication, such as switching to another master. They take
+/// effect in the order in which they are called.
 public interface MemberReplication {
     /// Closes any existing link and replicates from `upstream`, reconnecting whenever the link is lost.
     void connectUpstream(Upstream upstream);
@@ -15,11 +15,12 @@ public interface MemberReplication {
     /// Closes the upstream link without reconnecting. Afterwards nothing from it is applied or acknowledged.
     void closeUpstream();
 
-    /// Heartbeats to `peer` work again after they failed at `lostAtNanos`. If that peer is the upstream, the
-    /// replication link may be half-open.
+    /// Called when `peer` answers heartbeats again, after an outage that began at `lostAtNanos`. If this node
+    /// replicates from that peer, the replication connection may have died unnoticed.
     void peerIsBack(PeerAddress peer, long lostAtNanos);
 
-    /// Called on a heartbeat reply. While `peer` reports being busy, its replication links do not time out.
+    /// Called on each heartbeat reply. If `peer` reports that it is running a long command, the replication links
+    /// to it are kept from timing out.
     void peerAnswered(PeerAddress peer, HeartbeatAnswer answer);
 
     /// Restarts the timeouts of the replication links, because the busy main thread has not been reading them.
@@ -29,13 +30,13 @@ public interface MemberReplication {
     /// learn it. Also ensures that the backlog exists.
     void shiftReplicationId();
 
-    /// Appends the epoch marker to the replication stream as a PUBLISH.
+    /// Announces this master's epoch (election term) to its replicas, as a PUBLISH in the replication stream.
     ///
-    /// @return the offset at which it ends
+    /// @return the replication offset after that PUBLISH
     long appendMarker(HistoryMarker marker);
 
-    /// Sends an ack at the end of this event-loop iteration even if nothing was applied, since a withheld ack may now
-    /// be allowed.
+    /// Sends an ack to the master at the end of this event-loop iteration, even if no new writes arrived. Used when
+    /// an earlier ack may have had to wait, for example for a disk write.
     void ackSoon();
 
     String replicationId();
@@ -54,7 +55,9 @@ public interface MemberReplication {
 
     Iterable<AttachedReplica> attachedReplicas();
 
-    /// @param nodeId empty for a replica that is not a member
+    /// A connected replica.
+    ///
+    /// @param nodeId empty for a replica outside the replica set
     /// @param address the announced `host:port`
     record AttachedReplica(String nodeId, String address, long ackedOffset) {}
 }

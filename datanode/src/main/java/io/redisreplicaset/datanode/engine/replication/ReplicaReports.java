@@ -8,7 +8,8 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replica.UpstreamFollower;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 
-/// Routes a replica's REPLCONF messages to the replica registry, membership, or this node's own upstream.
+/// Handles a replica's REPLCONF messages, such as acks. It records them on this node, and forwards those that the
+/// master needs.
 record ReplicaReports(
         NodeLog log, SetMembership membership, ReplicaRegistry roster, UpstreamFollower follower, CycleProbes cycles)
         implements ReplconfHandler.Effects {

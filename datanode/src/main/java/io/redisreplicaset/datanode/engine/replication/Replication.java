@@ -157,12 +157,12 @@ public final class Replication
         return LinkReport.of(follower(), env.clock().nanos());
     }
 
-    /// The replication operations for replica set membership.
+    /// The interface through which the failover logic controls replication.
     public MemberReplication memberReplication() {
         return connected().memberReplication();
     }
 
-    /// The dependencies for replicating from an external source.
+    /// Returns the components needed to import data by replicating from an external Redis server.
     public SourcePorts forSource(SourcePorts.Network network) {
         return new SourcePorts(
                 Objects.requireNonNull(engine),
@@ -178,7 +178,8 @@ public final class Replication
         info().showSource(link);
     }
 
-    /// Detaches the AOF, replicas, held messages and snapshots before a full sync replaces the data set.
+    /// Stops everything that depends on the old data, before a full sync replaces it: the AOF, sub-replicas,
+    /// undelivered Pub/Sub messages and running saves.
     private void detachReaders() {
         writePath.aofBuffer().file().dataIsReplaced();
         roster.dropAll();
@@ -324,7 +325,8 @@ public final class Replication
     @Override
     public void replconf(Invocation in) {
         if (in.client().isUpstream()) {
-            // A master sends only REPLCONF GETACK. Extra arguments carry a cached script or `notify-keyspace-events`.
+            // The only REPLCONF that a master sends is GETACK. Our masters add extra arguments to it to replicate
+            // loaded scripts and `notify-keyspace-events`, so apply those.
             dataset.runtimeState().applyRecord(in);
             if (in.count() > 1 && in.is(1, "getack")) {
                 sourceLink.orElse(follower()).ackWanted();
@@ -452,7 +454,8 @@ public final class Replication
         follower().requestCommit(awaitedOffset());
     }
 
-    /// The highest offset that held push messages wait for, on this node or on its replicas.
+    /// The offset that a quorum must reach before this node and its replicas can send all their delayed Pub/Sub
+    /// messages.
     private long awaitedOffset() {
         return Math.max(writePath.replyGate().awaitedOffset(), roster.awaitedOffset());
     }

@@ -18,7 +18,8 @@ final class ReplicationCron {
     private static final byte[] GETACK = Ascii.bytes("*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n");
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    /// Trim rounds per tick. A backlog that grew for a slow replica is freed incrementally.
+    /// How many steps of shrinking the replication backlog run per timer tick. A backlog that grew for a slow
+    /// replica is freed a little at a time.
     private static final int TRIMS_PER_TICK = 10;
 
     private final Environment env;
@@ -60,7 +61,8 @@ final class ReplicationCron {
     }
 
     void wantAcks() {
-        // GETACK would advance the offset, which must stay fixed during FAILOVER. Replicas ack every second anyway.
+        // Send no GETACK during FAILOVER, because it would advance the offset that the target replica must catch up to.
+        // Replicas ack every second anyway.
         acksAreWanted |= !replication.isFailingOver();
     }
 

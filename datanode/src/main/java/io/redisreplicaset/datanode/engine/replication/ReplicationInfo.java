@@ -32,8 +32,8 @@ final class ReplicationInfo {
     private final BooleanSupplier isMaster;
     private Optional<UpstreamFollower> sourceLink = Optional.empty();
 
-    /// @param isMaster false for any member other than the master, even one without an upstream, so that clients do not
-    ///     mistake it for the master
+    /// @param isMaster whether to report `role:master`. In a replica set only the elected master does, so that
+    ///     clients do not mistake a node that replicates from no one for the master
     ReplicationInfo(
             Settings settings,
             Clock clock,

@@ -19,7 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lets replica set membership control replication, instead of `REPLICAOF`. Main thread only.
+/// Starts and stops replication as the replica set's failover logic decides. It takes the place of `REPLICAOF`. Main
+/// thread only.
 final class SetReplication implements MemberReplication {
     private static final byte[] PUBLISH = Ascii.bytes("PUBLISH");
     private static final byte[] CHANNEL = Ascii.bytes(HistoryMarker.CHANNEL);
@@ -81,7 +82,8 @@ final class SetReplication implements MemberReplication {
         if (!answer.isBusy()) {
             return;
         }
-        // A busy master sends no pings, so even chained replicas must restart their link timeout.
+        // A master sends no PINGs during a long command. Restart the replication timeout, even if this node replicates
+        // from it only through another replica.
         if (isUpstream || answer.isOfMaster()) {
             link.bytesReceived(nowNanos);
         }

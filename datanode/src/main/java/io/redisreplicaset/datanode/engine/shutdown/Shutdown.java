@@ -22,23 +22,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Graceful shutdown after SHUTDOWN or a signal. It waits for a successor (RELIEF), for replicas (CATCH_UP) and for
-/// proxied clients (PASSAGES).
+/// Graceful shutdown after SHUTDOWN or a signal. It has these stages:
 ///
-/// ```
-///   SERVING --a master of a set--> RELIEF --another took over--> CATCH_UP --replicas caught up--> PASSAGES
-///      ^  |                                                         ^                                | none left
-///      |  '--any other node----------------------------------------'                                 v
-///      |  '--NOW-----------------------------------------------------------------------------------> save --> GONE
-///      '----- aborted, or the save failed -----------------------------------------------------------'
-/// ```
-/// The final save blocks the event loop, so nothing that it lacks can be applied, acknowledged or sent. The first two
-/// waits are each limited by `shutdown-timeout`, and the last to five seconds.
+/// 1. RELIEF: the master of a replica set waits for another node to take over, for up to `shutdown-timeout`.
+/// 2. CATCH_UP: waits for the replicas to catch up, for up to `shutdown-timeout`.
+/// 3. PASSAGES: closes the client connections that this node forwards to the master, within five seconds.
+/// 4. Saves and exits (GONE). The save blocks the event loop, so no later write can run or be acknowledged.
+///
+/// SHUTDOWN NOW skips to the last stage. After an abort or a failed save, the node returns to SERVING.
 public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource {
     private static final String REFUSAL = "ERR Errors trying to SHUTDOWN. Check logs.";
     private static final int CRASH_CODE = 139;
 
-    /// How long clients proxied to the master may delay the shutdown.
+    /// How long a shutdown waits for the client connections that this node forwards to the master to close.
     private static final long PROXY_DRAIN_TIMEOUT_NANOS = 5_000_000_000L;
 
     private enum Stage {
@@ -71,7 +67,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     private volatile String signal = "SIGTERM";
 
-    /// @param isReplica for DEBUG RELOAD, which treats expired keys as a load at start does
+    /// @param isReplica tells DEBUG RELOAD whether to keep expired keys. As at startup, a replica keeps them and a
+    ///     master drops them
     public Shutdown(
             Environment env,
             DatasetState datasetState,
@@ -89,7 +86,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         this.writePath = writePath;
         this.snapshots = snapshots;
         this.disk = disk;
-        // A member keeps expired keys: a fenced or paused one could not replicate their deletion.
+        // In a replica set, DEBUG RELOAD keeps expired keys even on the master. During a change of master, it could not
+        // replicate their deletion.
         this.reload = new SnapshotReload(
                 env,
                 writePath.propagation(),
@@ -122,15 +120,15 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         isDeferred = true;
     }
 
-    /// Starts the shutdown for a signal or a deferred SHUTDOWN, which can be cancelled until now. No script is running
-    /// during a tick.
+    /// Starts a shutdown that was requested by a signal, or by SHUTDOWN during a script. This is a safe point,
+    /// because no script is running. Until now the request could still be cancelled.
     @Override
     public void tick(long nowNanos) {
         if (isDeferred && stage == Stage.SERVING) {
             try {
                 shutdown(SaveOnExit.ALWAYS, false, false);
             } catch (ErrorReply refused) {
-                // The reason is already logged, and the waiting client gets the error.
+                // The shutdown failed. The reason is already logged, and the client that sent SHUTDOWN gets an error.
                 return;
             }
         }
@@ -140,8 +138,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         SignalOptions options = env.settings()
                 .get(signal.equals("SIGINT") ? Directives.SHUTDOWN_ON_SIGINT : Directives.SHUTDOWN_ON_SIGTERM);
         SaveOnExit how = options.saves() ? SaveOnExit.ALWAYS : SaveOnExit.BY_SAVE_POINTS;
-        // Replica set members ignore `nosave`: when the operator stops all nodes, it relies on each one saving, and
-        // cannot know their settings.
+        // Nodes in a replica set ignore the `nosave` option. When the operator stops all nodes it relies on each one
+        // saving its data, and it cannot know that this option is set.
         boolean skipsSave = options.doesNotSave() && !participants.member().isMember();
         try {
             shutdown(skipsSave ? SaveOnExit.NEVER : how, options.isImmediate(), options.isForced());
@@ -186,7 +184,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         participants.replicas().requestAcks();
     }
 
-    /// Disconnects the clients proxied to the master, each between two requests.
+    /// Closes the client connections that this node forwards to the master. Each is closed when it has no request
+    /// in progress.
     private void drainProxiedClients() {
         participants.proxiedClients().end(true);
         if (participants.proxiedClients().areDrained()) {
@@ -228,7 +227,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
                 }
             }
         } catch (ErrorReply refused) {
-            // The engine sends the error to a client waiting in SHUTDOWN once it sees that the shutdown has ended.
+            // The shutdown failed, so keep running. A client that is blocked in SHUTDOWN gets its error from
+            // `ParkedClients`.
             isSignalled = false;
         }
     }
@@ -240,7 +240,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     /// @throws ErrorReply the data could not be saved; the node keeps running
     private void finish() {
-        // Pause writes: any still read in this iteration would be acknowledged and then lost.
+        // Pause writes. A write that ran after the final save would be acknowledged and then lost.
         participants.writes().hold(true);
         reportReplicas();
         flushAppendOnlyFile();
@@ -300,8 +300,9 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
     }
 
-    /// Saves and exits. A replica set member exits even if the save fails, since it has already disconnected its
-    /// clients and its upstream. After the restart it must resync before its data is trusted.
+    /// Saves the data and exits, on a node in a replica set. The node exits even if the save fails, because it has
+    /// already disconnected from its clients and its master. In that case it must resync after the restart before
+    /// its data is trusted.
     private void leaveSet() {
         try {
             participants.member().stop();

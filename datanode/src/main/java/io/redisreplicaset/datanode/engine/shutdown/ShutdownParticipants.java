@@ -5,9 +5,9 @@ import java.util.List;
 /// The components that a graceful shutdown coordinates with.
 ///
 /// @param writes pauses client writes
-/// @param replicas the attached replicas
-/// @param member replica set membership; [Member#NONE] on a standalone node
-/// @param proxiedClients the clients that this node proxies to the master
+/// @param replicas the connected replicas
+/// @param member lets another node of the replica set take over; [Member#NONE] on a standalone node
+/// @param proxiedClients the client connections that this node forwards to the master
 public record ShutdownParticipants(Writes writes, Replicas replicas, Member member, ProxiedClients proxiedClients) {
     /// Pauses or resumes client writes.
     public interface Writes {
@@ -32,12 +32,13 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
 
     /// The client connections that this node proxies to the master.
     public interface ProxiedClients {
-        /// Starts or cancels draining, which closes each connection as soon as that is safe.
+        /// If `wanted` is true, starts closing the client connections that are forwarded to the master, each as
+        /// soon as that is safe. False cancels this.
         void end(boolean wanted);
 
         boolean areDrained();
 
-        /// For a standalone node, which proxies no clients.
+        /// The no-op implementation for a standalone node, which forwards no client connections to a master.
         ProxiedClients NONE = new ProxiedClients() {
             @Override
             public void end(boolean wanted) {}
@@ -49,7 +50,7 @@ public record ShutdownParticipants(Writes writes, Replicas replicas, Member memb
         };
     }
 
-    /// The shutdown operations of replica set membership.
+    /// The shutdown steps that involve the replica set, such as asking another node to take over as master.
     public interface Member {
         /// Whether this node belongs to a replica set.
         boolean isMember();

@@ -1,18 +1,19 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-/// Spreads a snapshot's copy-on-write budget over its progress, so that it finishes at any write rate. Writes wait
-/// while the snapshot holds more than the allowance. The caller passes in the time.
+/// Keeps a snapshot from running out of copy-on-write memory, however fast clients write. The snapshot may use more of
+/// its memory limit the further it has progressed. Client writes wait while it is above the current allowance. The
+/// caller supplies the current time.
 final class CopyOnWriteSchedule {
-    /// The share of the copy-on-write budget that is available at the start of a snapshot. It is large because each
-    /// early write copies a block of the hash table.
+    /// The fraction of its copy-on-write memory limit that a snapshot may use from the start. It is large because,
+    /// early on, almost every write copies a block of the hash table.
     private static final double INITIAL_SHARE = 0.6;
 
-    /// The share of the copy-on-write budget that is available by the end of a snapshot. The rest absorbs a large
-    /// write that overshoots.
+    /// The fraction of its copy-on-write memory limit that a snapshot may use as it nears completion. The rest is a
+    /// safety margin for one large write.
     private static final double FINAL_SHARE = 0.9;
 
-    /// The longest time that writes wait for a snapshot. They are then granted 1/1024 of the remaining
-    /// copy-on-write budget.
+    /// The longest time that client writes are paused to limit a snapshot's copy-on-write memory. They then resume
+    /// until they have used another 1/1024 of the memory that is left for it.
     static final long MAX_HOLD_NANOS = 100_000_000;
 
     private static final int RELIEF_DIVISOR = 1024;
@@ -30,8 +31,10 @@ final class CopyOnWriteSchedule {
         this.stepNanos = nowNanos;
     }
 
-    /// @param done the share of the keys that is written, from 0 to 1
-    /// @param stepsNow a counter that grows whenever the snapshot writes
+    /// Returns how much copy-on-write memory the snapshot may use now before client writes must wait.
+    ///
+    /// @param done the fraction of keys saved so far, from 0 to 1
+    /// @param stepsNow a counter that grows whenever the snapshot makes progress
     long allowance(long heldBytes, long budgetBytes, double done, long stepsNow, long nowNanos) {
         if (stepsNow != steps) {
             steps = stepsNow;

@@ -35,8 +35,8 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     /// The minimum size of a key in an RDB: a type byte and two string lengths.
     private static final int MIN_BYTES_A_KEY = 3;
 
-    /// Caps the key count that an RDB announces: presizing the hash table, at 8 bytes per key, may use 1/8 of free
-    /// memory.
+    /// The hash table is presized for at most one key per this many free bytes, whatever key count the RDB claims.
+    /// At 8 bytes per key, it then takes at most 1/8 of the free memory.
     private static final int FREE_BYTES_PER_KEY = 64;
 
     private final Environment env;
@@ -65,7 +65,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private @Nullable ChunkedStringBuilder arriving;
     private @Nullable CollectionValue filling;
 
-    // The LRU idle time and LFU counter that the RDB gave for the current key.
+    // The current key's LRU idle time, as read from the RDB.
     private long idleSeconds = ABSENT;
     private int frequency = ABSENT;
 
@@ -249,7 +249,8 @@ final class RdbKeyspaceLoader implements RdbVisitor {
         frequency = ABSENT;
     }
 
-    /// Checks for a duplicate and applies LRU/LFU data after a key was inserted outside the string batch.
+    /// Called after inserting a collection or a long string. Checks that the key was not a duplicate, and restores
+    /// its LRU/LFU data.
     private void onInserted(RdbString key, long keysBefore) throws RdbFormatException {
         if (database.size() == keysBefore) {
             requireReplacing(key.copy());

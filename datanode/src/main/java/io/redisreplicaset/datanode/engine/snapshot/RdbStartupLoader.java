@@ -41,7 +41,9 @@ public final class RdbStartupLoader implements EventLoopTask {
     private @Nullable Attempt next;
     private final LoadBackoff backoff = new LoadBackoff();
 
-    /// @param load takes its blocks from `reader`
+    /// An RDB load in progress.
+    ///
+    /// @param load parses the bytes that `reader` reads from the file
     private record Run(Attempt attempt, BackgroundSnapshotReader reader, SnapshotLoad load, long startedNanos) {}
 
     /// @param atNanos when this load attempt is due

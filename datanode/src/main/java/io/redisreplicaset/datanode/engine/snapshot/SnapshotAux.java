@@ -11,7 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes and parses RDB aux fields: Redis's fields in Redis's order, then the replica set's epoch marker.
+/// Writes and parses RDB aux fields. They match Redis's fields and order, followed by one extra field for the master's
+/// election term.
 public final class SnapshotAux {
     private static final String RELEASE = "redis-ver";
     private static final String BITS = "redis-bits";

@@ -69,7 +69,7 @@ final class SnapshotInfo {
         long loaded = load.bytesLoaded();
         long memory = Math.max(0, load.metadata().memoryBytes());
         boolean sizeIsKnown = load.mode().expectedBytes() != SnapshotLoad.Mode.UNKNOWN_SIZE;
-        // A diskless sync announces no length, so use the master's used memory as a rough estimate.
+        // In a diskless sync the RDB's size is unknown, so estimate it from the master's used memory.
         long total = sizeIsKnown ? load.mode().expectedBytes() : memory;
         double percent = total == 0 ? 0 : Math.min(ALMOST_ALL_PERCENT, loaded * 100.0 / total);
         long elapsedSeconds = (clock.unixMillis() - load.startedMillis()) / 1000;

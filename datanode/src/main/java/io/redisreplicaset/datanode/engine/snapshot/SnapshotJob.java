@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotJob implements SnapshotExecutor.Job {
     enum Stage {
         READING,
-        /// The job is finishing the file and no longer reads the keyspace.
+        /// All keys have been written, and the job is finishing the file.
         STORING,
         OVER
     }
@@ -31,7 +31,8 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         /// The snapshot was written completely.
         record Complete() implements End {}
 
-        /// The memory snapshot was released before all keys were written.
+        /// The job was stopped before it had written all keys, because it was cancelled or ran out of
+        /// copy-on-write memory.
         record Aborted() implements End {}
 
         record IoFailure(IOException why) implements End {}
@@ -42,7 +43,8 @@ final class SnapshotJob implements SnapshotExecutor.Job {
 
     private static final int BLOCK_BYTES = 256 * 1024;
 
-    /// Bytes serialised between CPU yields: about 50 microseconds of work, by which a client may be delayed.
+    /// The snapshot thread yields the CPU after serialising this many bytes. That takes about 50 microseconds,
+    /// which limits how long it can delay a client.
     private static final int STRIDE_BYTES = 16 * 1024;
 
     /// The longest single sleep, so that the job soon notices a cancellation or a changed delay.
@@ -65,7 +67,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
     private volatile long keysWritten;
     private volatile long progress;
 
-    // Controls for the job: written by the main thread, read by the snapshot thread.
+    // The delay after each key. The main thread sets this field and the next two, and the snapshot thread reads them.
     private volatile long keyDelayNanos;
     private volatile boolean isHurried;
     private volatile boolean isCancelled;
@@ -123,7 +125,8 @@ final class SnapshotJob implements SnapshotExecutor.Job {
 
     // ------------------------------------------------------------------ snapshot thread
 
-    /// The first step opens the target, each further step writes a block, and the last step finishes the target.
+    /// Runs one step of the snapshot. The first step opens the output file, each further step writes a block of
+    /// keys, and the last completes the file.
     @Override
     public boolean step() {
         try {

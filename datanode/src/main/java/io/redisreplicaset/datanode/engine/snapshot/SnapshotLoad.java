@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 /// keyspace, which the caller has emptied, while commands get -LOADING. The old data is freed before the first key is
 /// read, so that memory never holds both. Main thread only.
 public final class SnapshotLoad {
-    /// When `key-load-delay` throttles a load and it falls behind schedule, it makes up at most this much time.
+    /// A load that is slowed by `key-load-delay` skips delays to make up for lost time, but for no more than this much.
     private static final long MAX_CATCH_UP_NANOS = 200_000_000;
 
     /// Receives events while an RDB is loaded.
@@ -71,13 +71,14 @@ public final class SnapshotLoad {
         FAILED
     }
 
-    /// The load time per event-loop iteration while clients are being served.
+    /// How long each event-loop iteration may spend loading an RDB while clients are still served from the old data.
     private static final long SLICE_NANOS = 1_000_000;
 
-    /// The load time per event-loop iteration while clients only get -LOADING.
+    /// How long each event-loop iteration may spend loading an RDB while clients only get -LOADING.
     private static final long SLICE_IN_PLACE_NANOS = 5_000_000;
 
-    /// RDB records read between clock checks. The allocator treats each batch as one command.
+    /// How many RDB entries are loaded between two checks of the time limit. The usual end-of-command memory
+    /// cleanup runs after each such batch.
     private static final int RECORDS_PER_STEP = 32;
 
     private static final int ALMOST_ALL_PERCENT = 99;
@@ -143,9 +144,10 @@ public final class SnapshotLoad {
         return mode;
     }
 
-    /// Loads until the time slice is used up or no input is available.
+    /// Loads more of the RDB, until this event-loop iteration's time limit is reached or no more input is
+    /// available.
     ///
-    /// @return the resulting state
+    /// @return whether the load is still running, has finished or has failed
     public State runSlice() {
         long deadline = env.clock().nanos() + (mode.isAside ? SLICE_NANOS : SLICE_IN_PLACE_NANOS);
         long enough = reader.offset() + settings.getLong(Directives.LOADING_EVENTS_INTERVAL_BYTES);
@@ -189,7 +191,8 @@ public final class SnapshotLoad {
         return needsInput ? takeBlock() : readSome();
     }
 
-    /// Frees some of the old data. Skipped while a snapshot pins that data, since the load would have to wait for it.
+    /// Frees part of the old data before the RDB is loaded. If a running snapshot still needs that data, the load
+    /// starts without waiting for it to be freed.
     private void clearSome() {
         isClearing = target.hasPendingLazyFree() && !target.memory().hasSnapshot();
         if (isClearing) {
@@ -226,8 +229,8 @@ public final class SnapshotLoad {
         filler.insert();
         target.endCommand();
         if (delay > 0 && filler.keysLoaded() > keysBefore) {
-            // Keep to the `key-load-delay` schedule after a slow event-loop iteration. At one key per iteration, a busy
-            // node would load many times slower than configured.
+            // Count `key-load-delay` from when this key was due, so that a late load can catch up. Otherwise a busy
+            // node would load only one key per event-loop iteration, far slower than configured.
             long now = env.clock().nanos();
             lastKeyNanos = keysBefore == 0 ? now : Math.max(lastKeyNanos + delay, now - MAX_CATCH_UP_NANOS);
         }

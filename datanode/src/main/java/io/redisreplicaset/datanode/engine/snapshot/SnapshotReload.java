@@ -43,8 +43,8 @@ public final class SnapshotReload {
     /// @throws ErrorReply if saving or loading failed; with `flush` the data is then unchanged
     public void reload(boolean save, boolean flush, boolean merge) {
         if (save) {
-            // Propagate an open transaction's writes first: a waiting replica gets this RDB and must not apply them
-            // twice.
+            // Inside MULTI, replicate the earlier writes before saving. Otherwise a replica that syncs from this RDB
+            // would get them twice: in the RDB and in the replication stream.
             propagation.commit(false);
             snapshots.saveNow();
         }

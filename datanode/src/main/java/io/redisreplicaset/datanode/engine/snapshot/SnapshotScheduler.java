@@ -24,13 +24,12 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules snapshot jobs ([SnapshotJob]) on the main thread, starting them between two commands. One job runs at a
-/// time and serves every consumer waiting at its start; later consumers get the next job.
+/// Starts and monitors snapshots ([SnapshotJob]) from the main thread. One runs at a time, and it starts between two
+/// commands. All consumers that are waiting at that moment, such as BGSAVE and full syncs, share it. Later ones wait
+/// for the next snapshot.
 ///
-/// ```
-///   idle --begin: consumers join--> RUNNING --written, I/O error, out of memory, no consumers--> idle: notify
-/// ```
-/// Copy-on-write memory is bounded: see [SnapshotThrottle] and [CopyOnWriteSchedule].
+/// A snapshot ends when it is written, hits an I/O error, runs out of memory, or has no consumers left.
+/// [SnapshotThrottle] and [CopyOnWriteSchedule] limit its copy-on-write memory.
 public final class SnapshotScheduler implements EventLoopTask {
     /// Receives the outcome of a snapshot job.
     public interface Listener {
@@ -44,7 +43,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
-        /// Whether no client requested this listener's snapshot, as with the save that FLUSHALL triggers.
+        /// Whether this snapshot is only a side effect of another command, such as the save that follows FLUSHALL.
         default boolean isImplicit() {
             return false;
         }
@@ -57,11 +56,11 @@ public final class SnapshotScheduler implements EventLoopTask {
         /// @return whether this consumer joins, and so is notified of the outcome
         boolean joins(SharedSnapshotFile file);
 
-        /// All keys were deleted: a snapshot that is being written may be of no use any more.
+        /// Called after FLUSHALL, so that a running snapshot of the deleted data can be abandoned.
         default void dataWasFlushed() {}
 
-        /// Whether this consumer is still sending a snapshot. INFO shows that as a save in progress, as in Redis's
-        /// diskless sync.
+        /// Whether an RDB is still being sent to replicas. INFO reports that as a save in progress, as Redis
+        /// does for a diskless sync.
         default boolean isSending() {
             return false;
         }
@@ -73,7 +72,8 @@ public final class SnapshotScheduler implements EventLoopTask {
     /// The polling interval while the main thread blocks on a snapshot job.
     private static final long POLL_NANOS = 100_000_000;
 
-    /// How often the copy-on-write allowance is recomputed while writes are blocked on it.
+    /// While client writes are paused to limit a snapshot's copy-on-write memory, how often to check whether they
+    /// may resume.
     private static final long SCHEDULE_NANOS = 2_000_000;
 
     private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
@@ -173,8 +173,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsDefrag(nowNanos);
     }
 
-    /// Whether the retry of a snapshot that ran out of memory should wait for defragmentation. A snapshot suspends
-    /// defragmentation, so an immediate retry would fail the same way.
+    /// Whether to let defragmentation finish before retrying a snapshot that ran out of memory. Defragmentation
+    /// cannot run during a snapshot, so an immediate retry would have no more memory than before.
     private boolean awaitsDefrag(long nowNanos) {
         return memory.ranOutOfBudget()
                 && nowNanos - backoffUntilNanos < MAX_DEFRAG_WAIT_NANOS
@@ -232,8 +232,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return begun;
     }
 
-    /// Tries to assign a thread to the job. Callers retry, because after rapid flushes cancelled jobs may occupy all
-    /// threads.
+    /// Starts the snapshot job if a thread is free; otherwise the caller tries again later. After several quick
+    /// FLUSHALLs, cancelled jobs may still occupy all threads.
     private void start(Running begun) {
         if (!begun.hasThread) {
             begun.hasThread = worker.begin(begun.job);
@@ -260,7 +260,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return Math.max(0, env.settings().getLong(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
     }
 
-    /// Checks the job's stage: releases the memory snapshot once it is read, and notifies listeners once the job ends.
+    /// Checks the running snapshot job. Frees its copy-on-write memory once it has read all keys, and notifies the
+    /// listeners once it has ended.
     private void pollJob() {
         Running present = running;
         if (present == null) {
@@ -296,7 +297,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
-    /// Notifies listeners of a finished job. After a disk error, only those that just stream the snapshot succeed.
+    /// Notifies the listeners of a finished snapshot. If the file could not be kept on disk, a save fails, but a
+    /// full sync that only sends the RDB still succeeds.
     private static void notifyWritten(Running ended) {
         IOException refusal = ended.target instanceof SharedSnapshotFile file ? file.refusal() : null;
         for (Listener listener : ended.listeners) {

@@ -51,8 +51,9 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     /// The save in progress.
     ///
-    /// @param changes the part of [io.redisreplicaset.datanode.command.stats.NodeStats#dirty] that it covers
-    /// @param isFlushSave whether only a FLUSHALL triggered it
+    /// @param changes the number of unsaved changes ([io.redisreplicaset.datanode.command.stats.NodeStats#dirty])
+    ///     when the save began
+    /// @param isFlushSave true if the save runs only because of a FLUSHALL
     private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave) {}
 
     /// @param metadata supplies the replication metadata for each RDB
@@ -120,8 +121,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
         isFlushSave = false;
         if (!isInTransaction && !scheduler.isBusy()) {
-            // Cancel any save that FLUSHALL started, since this BGSAVE covers it. If BGSAVE queued instead, its client
-            // would see LASTSAVE change too early.
+            // This BGSAVE replaces any save that FLUSHALL started. If that save finished first, the client would see
+            // LASTSAVE change and assume that its BGSAVE was done.
             cancelBackground("BGSAVE supersedes the save after FLUSHALL");
         }
         if (isInTransaction || !scheduler.isIdle()) {
@@ -178,7 +179,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void failed(SnapshotFailure why) {
         if (isAwaited) {
-            // The caller gets the error. Only a failed background save stops writes.
+            // A blocking save only reports the error to its caller. Unlike a failed BGSAVE, it does not make the server
+            // reject writes.
             env.log().warning("Write error saving DB on disk: " + why.what());
             awaitedFailure = new IOException(why.what());
             saving = null;

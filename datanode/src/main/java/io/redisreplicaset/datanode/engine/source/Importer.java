@@ -14,8 +14,8 @@ import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.source.SourceAccess;
 import java.util.Optional;
 
-/// Replicates from an external server (the source) while this node is master and the coordinator has sent the source's
-/// address. Main thread only, and called only after the data is loaded.
+/// Imports data by replicating from an external Redis server. It runs on the master, once the operator has sent that
+/// server's address. Main thread only, and called only after the local data is loaded.
 public final class Importer implements EventLoopTask {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
@@ -34,10 +34,10 @@ public final class Importer implements EventLoopTask {
     private long lastGrownNanos;
     private boolean hasAppended;
 
-    /// The connection settings for the external server to import from.
+    /// The connection settings for the external Redis server being imported.
     ///
-    /// @param epoch the only master epoch in which these credentials are used: the Secrets may change before a
-    ///     later one
+    /// @param epoch this master's election term. The settings are discarded when it ends, because the Kubernetes
+    ///     Secrets may change before the next one
     private record SourceConfig(SourceAccess access, UpstreamConnection.Connector connector, long epoch) {}
 
     public Importer(
@@ -76,14 +76,18 @@ public final class Importer implements EventLoopTask {
         session.ifPresent(SourceSession::leave);
     }
 
-    /// Closes the session with the source, because the import stage or connection settings have changed.
+    /// Closes the connections to the external Redis server being imported. Called when the import starts or ends,
+    /// or its connection settings change.
     void resetSession() {
         session.ifPresent(SourceSession::close);
         session = Optional.empty();
         outcome = "";
     }
 
-    /// @return false if there is no session with the source to cut over from
+    /// Starts the last step of an import, which moves writes from the external Redis server to this replica set. If
+    /// `fences` is true, that server is closed for writes.
+    ///
+    /// @return false if this node is not importing from a server
     boolean cutOver(boolean fences) {
         session.ifPresent(present -> present.cutOver(fences));
         return session.isPresent();
@@ -93,7 +97,8 @@ public final class Importer implements EventLoopTask {
         session.ifPresent(SourceSession::cancelCutover);
     }
 
-    /// Forces the cut-over: accepts writes with the data received so far, without fencing the source.
+    /// Ends the import at once, and starts accepting writes on the data received so far. The external Redis server
+    /// is not closed for writes.
     void force() {
         unlink();
         member.applyEffects(member.side().cutOver());
@@ -102,7 +107,8 @@ public final class Importer implements EventLoopTask {
         env.log().warning("Cut over, " + outcome);
     }
 
-    /// A short ID of the current data set. It changes with each new master and whenever the data is replaced.
+    /// A short name for the current data set, taken from its replication ID. It changes with each new master and
+    /// whenever the data is replaced.
     String dataName() {
         return ports.lineage().history().id().hex().substring(0, 8);
     }
@@ -117,8 +123,8 @@ public final class Importer implements EventLoopTask {
             lastOffset = writePath.stream().offset();
             lastGrownNanos = nowNanos;
         }
-        // Keep the replicas from timing out while the external source is silent. The keepalive is an epoch marker,
-        // because a PING would be counted as part of the source's replication offset.
+        // Keep the replicas from timing out while the Redis server being imported sends nothing. As a keepalive, send
+        // them the current import position. A PING would be miscounted as data from that server, and shift the offset.
         long silenceNanos = env.settings().getLong(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
         if (nowNanos - lastGrownNanos > silenceNanos) {
             member.applyEffects(side.reached(side.position().orElseThrow()));
@@ -156,8 +162,8 @@ public final class Importer implements EventLoopTask {
         }
     }
 
-    /// Returns 0 if imported data was just appended to the replication stream: replicas were already served in this
-    /// event-loop iteration, so another is needed to send it.
+    /// How long the event loop may sleep. Returns 0 if writes were just imported, so that the next iteration sends
+    /// them to the replicas without delay.
     @Override
     public long nanosUntilNextRun(long nowNanos) {
         if (session.isEmpty()) {

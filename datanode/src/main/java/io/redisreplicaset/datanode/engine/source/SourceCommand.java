@@ -13,7 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/// `REPLICASET SOURCE setId epoch …` and `REPLICASET YIELD`. See `docs/node-protocol.md`.
+/// Handles the commands that control a live import from another Redis server: `REPLICASET SOURCE` and `REPLICASET
+/// YIELD`. See `docs/node-protocol.md`.
 public final class SourceCommand {
     private static final int VERB = 4;
     private static final int ARGUMENT = 5;
@@ -57,7 +58,8 @@ public final class SourceCommand {
         }
     }
 
-    /// Handles REPLICASET YIELD, with which another replica set that imports from this one stops its writes.
+    /// Handles REPLICASET YIELD, which makes this replica set stop accepting writes. Another replica set sends it
+    /// when it has imported this one's data and is about to take over.
     public void yieldWrites(Invocation in) {
         boolean isFollowed = in.node().clients().all().stream().anyMatch(each -> each.isReplica() && !each.isControl());
         applyOutcome(member.side().yieldWrites(isFollowed));
@@ -77,8 +79,8 @@ public final class SourceCommand {
         }
     }
 
-    /// Rejects a destructive import command unless it names the current data set's ID, because a user's approval
-    /// applies only to the data that the user saw.
+    /// Requires an import command that may lose data to include the current data set's ID. This ensures that the
+    /// data has not been replaced since the user approved the loss.
     private void requireName(Invocation in) {
         if (!in.text(ARGUMENT).equals(importer.dataName())) {
             throw new ErrorReply("OTHERDATA expected " + importer.dataName() + ", got '" + in.text(ARGUMENT) + "'");
@@ -87,7 +89,7 @@ public final class SourceCommand {
 
     private void link(Invocation in) {
         in.secret(ARGUMENT);
-        // Read as bytes: with certificates, the argument exceeds the size limit for text arguments.
+        // Read the argument as bytes, because it can contain TLS certificates and be too long for `in.text`.
         String text = password.unseal(new String(in.bytes(ARGUMENT), StandardCharsets.US_ASCII))
                 .orElseThrow(() -> new ErrorReply(
                         "ERR the source's connection settings are not sealed with this node's internal " + "password"));

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The control connection to the import source, separate from the replication link. It runs one exchange at a time:
-/// some commands, then INFO to learn the source's offset. It reconnects when lost.
+/// A second connection to the external Redis server being imported, used for commands rather than replication. It sends
+/// one batch at a time, each followed by INFO to learn that server's offset. It reconnects automatically.
 final class SourceControlConnection {
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
     private static final long RETRY_NANOS = 500_000_000;

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The parts of the node that an import depends on.
+/// The components needed to import data from an external Redis server.
 ///
-/// @param stopReaders stops everything that reads the data or the replication stream, before both are replaced
-/// @param publishLink receives the link to the source, for INFO, ROLE and GETACK; empty once the link is gone
+/// @param stopReaders stops everything that depends on the old data, such as replicas, before a full sync replaces it
+/// @param publishLink makes the replication link to that server available to INFO, ROLE and GETACK; called with empty
+///     once the link is closed
 public record SourcePorts(
         Engine engine,
         ReplicationLineage lineage,
@@ -25,15 +26,15 @@ public record SourcePorts(
         SnapshotLoads loads,
         Network network) {
 
-    /// Creates connectors to import sources.
+    /// Opens connections to the external Redis server being imported.
     public interface Network {
         /// @throws IllegalArgumentException if the TLS certificates or the key are invalid
         UpstreamConnection.Connector to(SourceAccess access);
     }
 
-    /// This node's replica set membership.
+    /// Gives the import code access to this node's role and state in the replica set.
     public interface Member {
-        /// The import state, updated to the current replication offset.
+        /// The state of the import from an external Redis server, including the latest writes received.
         SourceSide side();
 
         void applyEffects(List<Effect> effects);

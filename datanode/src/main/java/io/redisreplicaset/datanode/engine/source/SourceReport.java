@@ -4,11 +4,12 @@ import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.resp.MapWriter;
 
-/// The import status that a master reports: the `source…` and `cutover…` fields of `docs/node-protocol.md`.
+/// The status of an import from an external Redis server. See the `source…` and `cutover…` fields in
+/// `docs/node-protocol.md`.
 ///
 /// @param token identifies the connection settings that the node was given; empty if none
-/// @param cutover the stage of the cut-over in lower case, or `none`
-/// @param cutoverKind `safe` or `unfenced`; empty without a cut-over
+/// @param cutover the progress of moving writes from that server to this replica set, in lower case; or `none`
+/// @param cutoverKind `safe` if that server is closed for writes, `unfenced` if not; empty if no move was requested
 public record SourceReport(
         SourceStage stage,
         boolean isSettled,
@@ -17,7 +18,8 @@ public record SourceReport(
         String cutover,
         String cutoverKind,
         String cutoverNote) {
-    /// Limits error text, which comes from the untrusted source and is shown to users.
+    /// The maximum length of error text shown to users. The text comes from the external Redis server being
+    /// imported, which is not trusted.
     private static final int MAX_ERROR_CHARS = 400;
 
     /// @param state `none`, `down`, `sync`, `up` or `diverged`
@@ -25,7 +27,8 @@ public record SourceReport(
     public record Link(String state, String error, long lagBytes, long lagMillis) {
         static final Link NONE = new Link("none", "", 0, 0);
 
-        /// Whether the link is streaming or in a full sync, without an error.
+        /// Whether replication from the external Redis server is working: the link is up or in a full sync, and
+        /// has no error.
         public boolean isHealthy() {
             return error.isEmpty() && (state.equals("up") || state.equals("sync"));
         }
@@ -44,7 +47,8 @@ public record SourceReport(
         text(fields, "cutoverNote", cutoverNote);
     }
 
-    /// Adds fields to INFO's `replicaset` section. A replica set that imports from this one reads the first two.
+    /// Adds the import status to INFO's `replicaset` section. Another replica set that imports from this one
+    /// depends on `source_stage` and `source_settled`.
     public void describe(InfoLines lines) {
         lines.add("source_stage", stage.word())
                 .add("source_settled", isSettled)

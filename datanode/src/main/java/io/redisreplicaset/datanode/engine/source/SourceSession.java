@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The replication and control connections to the import source, and the cut-over that uses them. A session lasts for
-/// one master epoch and one set of credentials.
+/// Manages the connections to the external Redis server being imported, and the final switch of writes from that server
+/// to this replica set. A session ends when the master's election term or the credentials change.
 final class SourceSession implements SourceControlConnection.Listener {
     private static final long POLL_PERIOD_NANOS = 1_000_000_000;
 
@@ -82,7 +82,8 @@ final class SourceSession implements SourceControlConnection.Listener {
         return isOver;
     }
 
-    /// Stops replicating from the source. Pending cleanup commands are still sent if it is reachable.
+    /// Stops replicating from the external Redis server. If that server is reachable, it is still sent any pending
+    /// commands that clean up after the import.
     void leave() {
         isLeaving = true;
         ports.publishLink().accept(Optional.empty());
@@ -122,7 +123,7 @@ final class SourceSession implements SourceControlConnection.Listener {
             follower.follow(access.host(), access.port());
         } else if (sink.refusal().isPresent() && follower.isFollowing()) {
             follower.unfollow();
-            // The cached INFO may predate a restart of the source.
+            // Discard the external server's cached INFO, because that server may have restarted since.
             info = Optional.empty();
         }
         follower.endOfIteration(nowNanos);
@@ -182,7 +183,8 @@ final class SourceSession implements SourceControlConnection.Listener {
 
     // ------------------------------------------------------------------ the cut-over
 
-    /// Starts a cut-over unless one of the same kind (safe or unfenced) exists. One of the other kind is cancelled.
+    /// Starts moving writes from the external Redis server to this replica set. If `fences` is true, that server is
+    /// closed for writes. A repeated call does nothing, but one with another `fences` value starts over.
     void cutOver(boolean fences) {
         if (cutover.filter(attempt -> attempt.fences() == fences).isEmpty()) {
             cancelCutover();
@@ -230,7 +232,8 @@ final class SourceSession implements SourceControlConnection.Listener {
         return cutover.map(attempt -> attempt.fences() ? "safe" : "unfenced").orElse("");
     }
 
-    /// Status text for the cut-over: what it is waiting for, why it failed, or its result.
+    /// Status text for the move of writes from the external Redis server to this replica set: what it is waiting
+    /// for, why it failed, or its result.
     String cutoverNote() {
         return cutover.map(Cutover::note).orElse(outcome);
     }
@@ -240,8 +243,8 @@ final class SourceSession implements SourceControlConnection.Listener {
             return SourceReport.Link.NONE;
         }
         LinkReport link = LinkReport.of(follower, nowNanos);
-        // Report that the source has diverged only after a fresh INFO from it, which may still show that it has
-        // everything imported so far.
+        // The external server seems to lack writes that were already imported. Report that only after a fresh INFO from
+        // it, which may show that it has them after all.
         boolean isDiverged =
                 sink.refusal().filter(SourceSink.Refusal::isDiverged).isPresent()
                         && !follower.isFollowing()

@@ -22,11 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Applies data from the import source and relays it into the replica set's replication stream, for one master epoch.
+/// Applies data from the external Redis server being imported, and forwards it to this master's replicas. An instance
+/// lasts for one election term.
 ///
-/// The source's stream is appended unchanged, so replicas, the AOF and quorums treat it like any write. A full sync is
-/// loaded into a temporary keyspace and swapped in. The master then continues under a new replication ID at a higher
-/// offset, so its replicas do a full sync too, and those that have finished it win an election.
+/// The external server's writes are forwarded unchanged, so replicas, the AOF and quorums treat them like any other
+/// write.
+///
+/// A full sync is loaded into a temporary keyspace and swapped in. The master then takes a new replication ID, which
+/// makes its replicas do a full sync too. It continues at a higher offset, so that a failover prefers replicas that
+/// have the new data.
 final class SourceSink implements ReplicationSink {
     private final NodeLog log;
     private final Dataset dataset;
@@ -39,12 +43,13 @@ final class SourceSink implements ReplicationSink {
     private String warning = "";
     private Optional<Refusal> refusal = Optional.empty();
 
-    /// A rejected full sync. It is not retried, because each attempt costs the source another snapshot.
+    /// Why a full sync from the external Redis server was rejected. It is not retried, because each try makes that
+    /// server write another RDB.
     ///
-    /// @param isDiverged whether the source may lack writes that the replica set holds
+    /// @param isDiverged whether that server may lack writes that this replica set already has
     record Refusal(String why, boolean isDiverged) {}
 
-    /// @param info supplies the source's latest INFO reply
+    /// @param info supplies the latest INFO reply of the external Redis server being imported
     SourceSink(
             NodeLog log,
             Dataset dataset,
@@ -63,7 +68,7 @@ final class SourceSink implements ReplicationSink {
         this.epoch = member.side().masterEpoch();
     }
 
-    /// Whether this node is still master in the same epoch, and still importing.
+    /// Whether this import may continue: it has not ended, and this node is still master in the same election term.
     boolean isCurrent() {
         SourceSide side = member.side();
         return side.masterEpoch() == epoch && side.mayLink();
@@ -81,7 +86,8 @@ final class SourceSink implements ReplicationSink {
         refusal = Optional.empty();
     }
 
-    /// Announces port 0, so that the source's Sentinels cannot reach this node and never pick it for a failover.
+    /// Announces port 0 to the external Redis server being imported. Its Sentinels then cannot reach this node, so
+    /// they never promote it.
     @Override
     public HandshakeParameters handshakeParameters(HandshakeParameters usual) {
         return new HandshakeParameters(access.user(), access.password(), 0, "", Optional.empty(), false, List.of());
@@ -148,7 +154,8 @@ final class SourceSink implements ReplicationSink {
             this.position = position;
         }
 
-        /// Ignores the RDB's epoch marker, which belongs to another replica set.
+        /// Accepts the imported RDB if this node is still the importing master. The election term in `marker`
+        /// is ignored, because it comes from another replica set.
         @Override
         public String refusal(Optional<String> marker) {
             return isCurrent() ? "" : "this node is no longer the master that asked for it";
@@ -219,8 +226,8 @@ final class SourceSink implements ReplicationSink {
         bytes.writeTo(stream);
     }
 
-    /// Handles an epoch marker (the stream entry that starts a master's term) from the import source by appending
-    /// one of our own instead: foreign or forged epochs must not reach the replicas.
+    /// Called when the server being imported announces a master's election term in its replication stream. That
+    /// entry is replaced with one of our own, so that our replicas never adopt a foreign or forged term.
     @Override
     public void markerApplied(String marker, byte[] bytes, int offset, int length) {
         SourcePosition before = member.side().position().orElseThrow();
@@ -230,7 +237,8 @@ final class SourceSink implements ReplicationSink {
     @Override
     public void failed(boolean isHalfApplied) {
         if (isHalfApplied) {
-            // The data no longer matches any stream offset, so force a full sync of all replicas.
+            // A half-applied command has changed this node's data but was not replicated, so force a full sync of all
+            // replicas.
             ports.stopReaders().run();
             ports.lineage().renew();
         }

@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// How long the main thread has been in its current event-loop iteration, and what it runs.
+/// Tracks how long the main thread has been in its current event-loop iteration, and what it is running.
 ///
-/// Only the main thread writes; any thread may read. Writes are opaque, so they cost no memory fence, and the times
-/// come from clock readings that the event loop takes anyway.
+/// Only the main thread updates it, but any thread may read it. Updates are cheap: they need no memory fence
+/// (`setOpaque`) and no extra clock reads.
 public final class BusyClock {
     /// An event-loop iteration shorter than this is not reported as busy time.
     public static final long MIN_BUSY_MILLIS = 100;
@@ -37,7 +37,8 @@ public final class BusyClock {
     /// Notified when the main thread serves connections again after a long gap. Called on the main thread, possibly
     /// in the middle of a request.
     public interface Listener {
-        /// The main thread has read no socket and sent no heartbeat for `absentNanos`.
+        /// Called when the main thread is responsive again, after `absentNanos` without reading sockets or
+        /// sending heartbeats.
         void returned(long absentNanos, long nowNanos);
     }
 
@@ -80,7 +81,8 @@ public final class BusyClock {
         }
     }
 
-    /// Resets the start of the busy time, so that a script that yields to the event loop is timed separately.
+    /// Measures the main thread's busy time from `nanos` on. Used to time a long script separately from other work
+    /// in the same event-loop iteration.
     public void countFrom(long nanos) {
         busySinceNanos.setOpaque(nanos);
     }
@@ -107,7 +109,8 @@ public final class BusyClock {
         return millisSince(busySinceNanos.getOpaque(), nowNanos);
     }
 
-    /// The part of [#busyMillis] since the last [#markResponsive]. It stays 0 in a script that serves other clients.
+    /// How long the main thread has gone without serving connections (see [#markResponsive]). Unlike [#busyMillis],
+    /// it stays 0 during a long script that regularly pauses to serve them.
     public long absentMillis(long nowNanos) {
         return millisSince(absentSinceNanos.getOpaque(), nowNanos);
     }

@@ -1,15 +1,15 @@
 package io.redisreplicaset.datanode.engine.state;
 
-/// Whether the data in memory is complete, so that it may be served and may overwrite the RDB and AOF files.
+/// Tracks whether the data in memory is complete, so that it may be served and may overwrite the RDB and AOF files.
 ///
-/// A replica may discard its data to make space for a full sync. If that sync fails, the empty data set must not pass
-/// for the real one:
+/// A replica may discard its data to make space for a full sync. If that sync fails, the empty data set must not be
+/// mistaken for the real one:
 ///
-/// | after | the node | until |
-/// |---|---|---|
-/// | [#beginLoading] | replies -LOADING | [#endLoading] |
-/// | [#memberDataDiscarded] | replies -LOADING | [#fullSyncCompleted] or [#memberPromoted] |
-/// | [#standaloneDataDiscarded] | serves, but keeps its files | [#fullSyncCompleted] or [#allowOverwritingFiles] |
+/// - Any node replies -LOADING from [#beginLoading] until [#endLoading].
+/// - A node in a replica set replies -LOADING from [#memberDataDiscarded] until [#fullSyncCompleted] or
+///   [#memberPromoted].
+/// - A standalone node keeps serving, but protects its files from [#standaloneDataDiscarded] until [#fullSyncCompleted]
+///   or [#allowOverwritingFiles].
 public final class DatasetState {
     private boolean isLoading;
     private boolean awaitsFullSync;

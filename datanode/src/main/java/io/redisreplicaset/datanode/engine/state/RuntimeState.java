@@ -10,11 +10,11 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Replicated state outside the keyspace: loaded scripts and the `notify-keyspace-events` override. It is the result of
-/// all state records up to one replication offset.
+/// The state that is replicated besides the keys: loaded scripts, and any `notify-keyspace-events` value from CONFIG
+/// SET.
 ///
-/// A record is a name and a value, identical in the replication stream, the AOF and RDB aux fields. The format is in
-/// `docs/node-protocol.md`.
+/// Each change is a name-value pair, which is the same in the replication stream, the AOF and RDB aux fields. The
+/// format is in `docs/node-protocol.md`.
 public final class RuntimeState {
     static final String EVENTS = "replicaset-events";
     static final String SCRIPT_LOAD = "replicaset-script-load";
@@ -25,8 +25,8 @@ public final class RuntimeState {
 
     /// A value of `notify-keyspace-events` from CONFIG SET.
     ///
-    /// @param configured the configured value at that time. The override applies only while that is unchanged, so a
-    ///     later change of the spec wins, even one made while no member was running
+    /// @param configured the value that it overrode. The override ends when that value changes, so a later edit of
+    ///     the Kubernetes spec wins, even one made while all nodes were stopped
     record EventsOverride(String value, String configured) {}
 
     private final ScriptSources scripts = new ScriptSources();

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a member's [RuntimeState]: the master appends a record for each change, and replicas apply it.
+/// Replicates loaded scripts and `notify-keyspace-events` ([RuntimeState]) from the master to its replicas.
 ///
-/// In the replication stream and the AOF a record is `REPLCONF GETACK * <name> <value>`. A redis-server and a data
-/// node of an older release read no further than GETACK, so they count and relay the record without an error. Unlike
-/// a PUBLISH, it reaches no subscriber, and a client of an older master cannot forge it.
+/// Each change is sent, and written to the AOF, as `REPLCONF GETACK * <name> <value>`. Redis and our older releases
+/// ignore the extra arguments, so they forward it without an error. PUBLISH would be a worse carrier: subscribers would
+/// see it, and a client of an older master could forge it.
 public final class RuntimeStateReplicator implements RuntimeStateControl {
     private static final byte[] REPLCONF = Ascii.bytes("REPLCONF");
     private static final byte[] GETACK = Ascii.bytes("GETACK");
@@ -28,8 +28,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private static final int NAME = 3;
     private static final int VALUE = 4;
 
-    /// EVAL replicates at most [ScriptSources#MAX_BYTES] of script source per window, because some clients generate a
-    /// new script for every call.
+    /// At most [ScriptSources#MAX_BYTES] of EVAL script text are replicated in each period of this length. The
+    /// limit is needed because some clients generate a new script for every call.
     private static final long EVAL_WINDOW_NANOS = 60_000_000_000L;
 
     private final Settings settings;
@@ -58,9 +58,11 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         this.keyspaceEvents = keyspaceEvents;
     }
 
-    /// Called once on a replica set member, before it loads its data.
+    /// Turns on replication of scripts and `notify-keyspace-events`. Called once on a node in a replica set, before
+    /// it loads its data.
     ///
-    /// @param master whether this data node is or just was the master; false while an import keeps writes closed
+    /// @param master whether this node is, or just was, the master; false while it rejects writes because of a data
+    ///     import
     public void enable(BooleanSupplier master) {
         isMember = true;
         isMaster = master;
@@ -68,7 +70,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         evalWindowNanos = clock.nanos();
     }
 
-    /// @param condition holds while the stream must not grow, as during a switchover
+    /// @param condition true while nothing may be added to the replication stream, for example during a planned
+    ///     change of master
     public void streamIsHeldWhile(BooleanSupplier condition) {
         isStreamHeld = condition;
     }
@@ -78,14 +81,14 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         return isMaster.getAsBoolean();
     }
 
-    /// Whether this master may replicate a script or setting change. Write pauses are not checked, because the
-    /// running command has already waited for them.
+    /// Whether the running command may replicate a loaded script or a changed setting. There is no need to check
+    /// for a write pause, because the command would not be running during one.
     private boolean mayAppend() {
         return replicatesChanges() && propagation.isOpen();
     }
 
-    /// Whether this master may replicate a script or setting change, and writes are not paused. For callers that
-    /// run even during a pause, such as timers and read-only scripts.
+    /// Whether a loaded script or a changed setting may be replicated now. It also checks that writes are not
+    /// paused, because its callers (timers and read-only scripts) run even during a pause.
     private boolean mayAppendUnasked() {
         return mayAppend() && !isStreamHeld.getAsBoolean();
     }
@@ -126,8 +129,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         eventsAreDue = true;
     }
 
-    /// Schedules sending `notify-keyspace-events` down the replication stream again: the replica ignored it if it
-    /// was running an older release.
+    /// Resends `notify-keyspace-events` after a replica connects. The replica may have been upgraded from an older
+    /// release that ignored the value.
     public void replicaAttached() {
         eventsAreDue = true;
     }
@@ -143,7 +146,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
-    /// The override that gives replicas this node's `notify-keyspace-events`; empty if it has the configured value.
+    /// The `notify-keyspace-events` value to send to the replicas; empty unless CONFIG SET has changed it from the
+    /// configured value.
     private Optional<EventsOverride> wantedEvents() {
         return currentEvents().equals(configuredEvents)
                 ? Optional.empty()
@@ -156,14 +160,14 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
                 .map(EventsOverride::value);
     }
 
-    /// Adopts the master's `notify-keyspace-events`, but only when it changes, so that a CONFIG SET on this replica
-    /// lasts until then.
+    /// Applies the master's `notify-keyspace-events` if the master has changed it. Otherwise a value from CONFIG
+    /// SET on this replica stays in effect.
     private void followEvents(Optional<String> before) {
         if (!override().equals(before)) {
             applyEvents(override().orElse(configuredEvents));
         }
-        // Recheck on the next tick: a master that imports from an external server may have received a value that is
-        // based on that server's configuration.
+        // Check soon whether `notify-keyspace-events` must be sent to the replicas again. A master that imports from
+        // another server may just have forwarded a value that fits only that server's configuration.
         eventsAreDue = true;
     }
 
@@ -190,8 +194,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
-    /// Replicates the source of an EVAL script. If writes are paused, which read-only scripts ignore, a later EVAL does
-    /// it.
+    /// Sends the text of an EVAL script to the replicas. This is skipped for a read-only script that runs while
+    /// writes are paused; a later EVAL of that script sends it.
     @Override
     public void scriptEvaluated(Invocation in, String digest, byte[] source) {
         Source script = new Source(source, false);
@@ -234,18 +238,20 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             if (name.equals(RuntimeState.SCRIPT_FLUSH)) {
                 in.node().scripts().cache().clear();
             }
-            // Write this state change to the AOF too: after a restart, the master will not send it again.
+            // Also write this script or setting to the AOF, because the master will not send it again after this
+            // replica restarts.
             in.propagateAnyway();
         }
     }
 
-    /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They must follow all other aux
-    /// fields, because a member searches only the first 64 KiB for those.
+    /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They can be large, so they must
+    /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {
         state.forEachRecord(writer::aux);
     }
 
-    /// Replaces the state after a snapshot was loaded or the data set was dropped.
+    /// Replaces the cached scripts and the replicated `notify-keyspace-events`, after an RDB was loaded or the data
+    /// set was dropped.
     public void replace(RuntimeState loaded) {
         if (isMember) {
             Optional<String> before = override();

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Parses and verifies the commit records ([AofCommitRecord]) of one AOF file. It must be given all of the file's bytes
-/// in order.
+/// Verifies the checksum lines ([AofCommitRecord]) that follow each batch of commands in an AOF file. It must be given
+/// all of the file's bytes in order.
 final class AofCommitReader {
     private static final Pattern HISTORY = Pattern.compile(AofCommitRecord.HISTORY + "([0-9a-f]{40})\r\n");
     private static final Pattern AT =
@@ -17,14 +17,15 @@ final class AofCommitReader {
     /// Matches a commit record whose prefix is corrupt.
     private static final Pattern LIKE_AT = Pattern.compile("#.{7}\\d+ \\d+ [01] [0-9a-f]{8}\r\n", Pattern.DOTALL);
 
-    /// A sanity limit, far above the length of any real epoch marker.
+    /// A sanity limit on the text collected from the AOF's `#RRS-EPOCH` annotations. Valid text is far shorter.
     private static final int MAX_MARKER_CHARS = 64 * 1024;
 
     private final CRC32C sum = new CRC32C();
     private String replicationId = "";
     private String marker = "";
 
-    // The header line of the current write. Parsed only if the file ends inside that write.
+    // The `#RRS-WRITE` line that gives the length of the current batch of commands. It is parsed only if the file ends
+    // in the middle of the batch.
     private String headerLine = "";
     private long headerOffset;
     private boolean lastWriteHadHeader;
@@ -35,9 +36,11 @@ final class AofCommitReader {
         }
     }
 
+    /// Processes an AOF annotation, which is a line that starts with `#`.
+    ///
     /// @param length the line's length, including its terminator
     /// @param offset the line's file offset
-    /// @return the commit record; null for any other annotation
+    /// @return the verified replication position if this is a checksum line; otherwise null
     @Nullable
     AofCommitRecord annotation(byte[] bytes, int from, int length, long offset) throws AofFormatException {
         String line = new String(bytes, from, length, StandardCharsets.UTF_8);
@@ -47,8 +50,8 @@ final class AofCommitReader {
             return checked(at, offset);
         }
         if (!replicationId.isEmpty() && line.indexOf(0) >= 0) {
-            // Reject an annotation with zero bytes at once: the zeros may have overwritten the checksum line that would
-            // otherwise reveal the corruption.
+            // NUL bytes in an annotation mean that the file is damaged. Fail now instead of at the next checksum,
+            // because the NULs may have overwritten that checksum too.
             throw new AofFormatException(offset, "a text annotation", "zeros");
         }
         if (line.startsWith(WriteHeader.WORD)) {
@@ -93,7 +96,8 @@ final class AofCommitReader {
         return lastWriteHadHeader;
     }
 
-    /// Whether the batch of commands being read extends past this file offset, according to its `#RRS-WRITE` header.
+    /// Whether the current batch of AOF commands should extend past `offset`, according to the length in its
+    /// `#RRS-WRITE` header line.
     boolean writeEndsAfter(long offset) {
         WriteHeader header = WriteHeader.parse(headerLine, headerOffset);
         return header != null && headerOffset + headerLine.length() + header.bytes() > offset;

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
-/// An AOF commit record: the replication position after all preceding commands, with a checksum. It is written as
-/// annotations, which Redis and its tools ignore. A node without a replication stream writes none.
+/// The replication position that is written to the AOF, with a checksum, after each batch of commands. It is stored in
+/// annotation lines, which Redis and its tools ignore. A node without a replication stream writes none.
 ///
 /// ```
 ///   #RRS-HISTORY:<replication id>                  only if the ID or marker differs from the previous record
@@ -12,8 +12,9 @@ package io.redisreplicaset.datanode.persistence.aof;
 /// ```
 ///
 /// @param database the database selected in the replication stream
-/// @param marker the text of the last epoch marker; empty for none
-/// @param holdsAllAcks whether the AOF holds every write that this node acked, and further acks wait for the AOF
+/// @param marker the text that identifies the data's epoch (election term); empty for none
+/// @param holdsAllAcks whether the AOF has every write that this node acknowledged, and gets each future write before
+///     it is acknowledged
 public record AofCommitRecord(String replicationId, long offset, int database, String marker, boolean holdsAllAcks) {
     static final String HISTORY = "#RRS-HISTORY:";
     static final String EPOCH = "#RRS-EPOCH:";

@@ -2,9 +2,10 @@ package io.redisreplicaset.datanode.persistence.aof;
 
 import io.redisreplicaset.datanode.text.Ascii;
 
-/// Searches chunked input for a complete commit record line ([AofCommitRecord]).
+/// Searches AOF bytes, which may arrive in chunks, for a complete `#RRS-AT` checksum line ([AofCommitRecord]).
 final class AofCommitSearch {
-    /// The prefix to find. Its first byte occurs in it only once, so a mismatch needs no backtracking.
+    /// The text to search for, `#RRS-AT:`. It contains only one `#`, so the search never has to backtrack after a
+    /// partial match.
     private static final byte[] WORD = Ascii.bytes(AofCommitRecord.AT);
 
     private int matched;

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Wraps a batch of AOF commands in a write header and a commit record ([AofCommitRecord]).
+/// Frames each batch of AOF commands with two annotation lines: its length before it, and a checksum and the
+/// replication offset ([AofCommitRecord]) after it.
 public final class AofCommitWriter {
     private static final int MARKER_CHARS_PER_LINE = 200;
 

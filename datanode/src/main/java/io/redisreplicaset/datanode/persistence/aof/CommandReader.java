@@ -30,7 +30,8 @@ public final class CommandReader {
 
     private byte[] buffer = new byte[0];
 
-    /// The buffer position up to which commands were passed to a [PrefetchHook] for prefetching.
+    /// The commands before this buffer position have already had their keys loaded into the CPU cache by a
+    /// [PrefetchHook].
     private int prefetchedTo;
 
     private int at;
@@ -38,11 +39,11 @@ public final class CommandReader {
 
     private long offset;
 
-    /// Bytes of the current command that went off the heap instead of into the buffer.
+    /// How many bytes of the current command are not in `buffer`, because large arguments are stored off-heap.
     private long divertedBytes;
 
-    /// Searches the current command's large arguments for a checksum line, which reveals a corrupt length. Null
-    /// until such an argument arrives.
+    /// Looks for one of the AOF's own checksum lines inside a large argument. Finding one means that the argument's
+    /// declared length is corrupt. Null unless the current command has a large argument.
     private @Nullable AofCommitSearch divertedSearch;
 
     private long completeOffset;
@@ -97,7 +98,7 @@ public final class CommandReader {
         return (int) Math.min(fileBytes - offset, withSpare);
     }
 
-    /// Passes the upcoming commands to the prefetch hook, each only once.
+    /// Lets `hook` load the keys of the next commands into the CPU cache. No command is passed twice.
     public void prefetch(PrefetchHook hook) {
         if (at >= prefetchedTo) {
             prefetchedTo = hook.prefetchRequests(buffer, at, end);
@@ -177,16 +178,17 @@ public final class CommandReader {
 
     /// Signals the end of the file.
     ///
-    /// @throws AofFormatException if the file only looks truncated, because a corrupt length spans a completed
-    ///     write
+    /// @throws AofFormatException if the last command is incomplete but contains one of the AOF's checksum lines.
+    ///     The file is then not truncated: a corrupt length has made the command swallow later data
     public void endOfBytes() throws AofFormatException {
         if (!commitReader.writeEndsAfter(fileBytes) && hasCommitInIncompleteCommand()) {
             throw new AofFormatException(offset, "a complete command", "a checksum line inside the command");
         }
     }
 
-    /// Searches a large argument for a checksum line, which would reveal that its length is corrupt. It is searched
-    /// as it arrives, because with a corrupt length it may be too large to keep.
+    /// Looks for one of the AOF's own checksum lines inside a large argument, which would mean that the argument's
+    /// declared length is corrupt. Each block is searched on arrival, because the argument may be too large to
+    /// keep.
     private void searchDiverted(byte[] block, int count) {
         if (commitReader.hasCommitRecords() && !commitReader.writeEndsAfter(fileBytes)) {
             divertedSearch = divertedSearch == null ? searchBuffer() : divertedSearch;
@@ -210,7 +212,8 @@ public final class CommandReader {
         parser.reset();
     }
 
-    /// Returns a torn-tail detector for the bytes after [#committedOffset]; empty if the file has no write headers.
+    /// Returns a detector that decides whether a power loss explains the damage after the last valid checksum
+    /// ([#committedOffset]). Empty if the AOF lacks the `#RRS-WRITE` annotations that the detector needs.
     public Optional<TornTailDetector> tornTailDetector() {
         return lastCommit()
                 .filter(_ -> commitReader.lastWriteHadHeader())
@@ -227,7 +230,8 @@ public final class CommandReader {
         return completeOffset;
     }
 
-    /// The file offset after the last verified checksum line; without one, the offset of the first command.
+    /// The file offset up to which checksums have verified the AOF. Until the first checksum, this is the offset of
+    /// the first command.
     public long committedOffset() {
         return committedOffset;
     }
@@ -236,7 +240,7 @@ public final class CommandReader {
         return Optional.ofNullable(commitRecord);
     }
 
-    /// Whether complete commands follow [#committedOffset].
+    /// Whether complete commands were read after the AOF's last valid checksum, which ends at [#committedOffset].
     public boolean hasUncommittedCommands() {
         return hasUncommitted;
     }

@@ -28,7 +28,8 @@ public final class CommandWriter implements KeyWriter {
     private long expireAtMillis;
     private int stringBytesWritten;
 
-    /// Writes the next command for the current key, and returns whether more may follow.
+    /// A large key is written as several commands. This callback writes the next one, and returns whether more may
+    /// follow.
     private @Nullable BooleanSupplier rest;
 
     /// The timestamp annotation that `redis-check-aof --truncate-to-timestamp` uses.

@@ -53,9 +53,9 @@ public record Manifest(Optional<Part> base, List<Part> increments, List<Part> re
                 base, Stream.concat(increments.stream(), Stream.of(increment)).toList(), replaced);
     }
 
-    /// Returns the manifest after an AOF rewrite, with the superseded files marked for deletion.
+    /// Returns the manifest after an AOF rewrite, with the old files marked for deletion.
     ///
-    /// @param kept the incremental files started at or after the new base's snapshot
+    /// @param kept the incremental files to keep, because they hold the writes made since the rewrite began
     public Manifest rebasedOn(Part newBase, List<Part> kept) {
         Stream<Part> needless = parts().reversed().stream().filter(part -> !kept.contains(part));
         return new Manifest(

@@ -83,7 +83,8 @@ final class StreamRebuild {
             write(out, "XADD", key, "MAXLEN", 0, "0-1", "", "");
         }
         StreamId deleted = stream.highestDeletedId();
-        // One XSETID cannot set a last ID below its MAXDELETEDID, so that takes two calls.
+        // XSETID rejects a last ID below its MAXDELETEDID argument. For such a stream, set a higher last ID first, and
+        // lower it with a second XSETID.
         boolean isSetBack = stream.lastId().isBefore(deleted);
         StreamId last = isSetBack ? deleted : stream.lastId();
         write(out, "XSETID", key, last, "ENTRIESADDED", stream.added(), "MAXDELETEDID", deleted);

@@ -2,15 +2,15 @@ package io.redisreplicaset.datanode.persistence.aof;
 
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether the unreadable bytes after an AOF's last valid commit record ([AofCommitRecord]) are a torn write
-/// from a power loss, or corruption.
+/// Decides whether damage at the end of an AOF is a torn write from a power loss, or real corruption. It examines the
+/// bytes after the last valid checksum line ([AofCommitRecord], "commit" below).
 ///
 /// ```
 ///   … commit | header  SET a … 0000000000000000 … INCR b  commit |
 ///            ^ valid to here   ^ a sector that never reached the disk
 /// ```
-/// Before an fsync, sectors reach the disk in any order, and a missing one reads as zeros. So the tail is torn if its
-/// first write lacks a sector and nothing after that write shows that it was fsynced.
+/// Before an fsync, sectors reach the disk in any order, and a missing one reads as zeros. So a missing sector in the
+/// first damaged write means a torn write, unless later data shows that this write was fsynced.
 public final class TornTailDetector {
     private static final int SECTOR_BYTES = 512;
     private static final long NONE = -1;
@@ -19,20 +19,20 @@ public final class TornTailDetector {
     private final boolean syncsEachWrite;
     private long offset;
 
-    /// The bytes since the last `#`, while they could still be a write header.
+    /// Collects the current line if it starts with `#`, to check whether it is a `#RRS-WRITE` annotation.
     private final StringBuilder line = new StringBuilder();
 
     private boolean isAtLineStart = true;
     private boolean isSectorBlank = true;
     private boolean wasSynced;
 
-    // The header of the first write after the last valid commit record.
+    // The `#RRS-WRITE` annotation that gives the length of the first damaged batch of commands; null if none was found.
     private @Nullable WriteHeader header;
     private long endOffset = NONE;
     private long zeros;
     private boolean hasBlankSector;
 
-    /// @param validOffset the file offset just after the AOF's last valid checksum line, where the input starts
+    /// @param validOffset the length of the AOF's verified part; the caller feeds the bytes that follow it
     TornTailDetector(AofCommitRecord commitRecord, long validOffset) {
         this.validOffset = validOffset;
         this.syncsEachWrite = commitRecord.holdsAllAcks();
@@ -48,8 +48,8 @@ public final class TornTailDetector {
     }
 
     private void noteZeros(byte next) {
-        // Zeros or a command appear before the `#RRS-WRITE` header that gives the write's length, so the header was
-        // lost. Assume that the write ends with this sector.
+        // Each batch of commands starts with a `#RRS-WRITE` line that gives its length. That line is missing here, so
+        // assume that the batch ends with the current disk sector.
         if (endOffset == NONE && (next == 0 || (isAtLineStart && next != '#'))) {
             endOffset = Math.ceilDiv(offset, SECTOR_BYTES) * SECTOR_BYTES;
         }
@@ -86,7 +86,8 @@ public final class TornTailDetector {
         }
     }
 
-    /// Whether the tail is torn by a power loss and may be truncated. Call it after feeding the whole tail.
+    /// Whether a power loss explains the damaged end of the AOF, so that it is safe to truncate. Call it after
+    /// feeding all remaining bytes.
     public boolean isTorn() {
         if (header == null) {
             return hasBlankSector && !wasSynced;
@@ -94,8 +95,9 @@ public final class TornTailDetector {
         if (wasSynced || (syncsEachWrite && offset > endOffset)) {
             return false;
         }
-        // The write is torn if it is short, or has a zeroed sector and at least two more zero bytes than its header
-        // declares. A value may itself contain zeroed sectors, and one extra zero may be a flipped bit.
+        // The write was interrupted if the file ends early or a sector is all zeros. Real values can contain zeros too,
+        // so compare with the zero count stored in the header. Require at least two extra zeros, since one could be a
+        // flipped bit.
         return offset < endOffset || (hasBlankSector && zeros > header.zeros() + 1);
     }
 }

@@ -7,14 +7,15 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The annotation before each AOF write. It lets the loader distinguish a write torn by a crash from one corrupted
-/// later, whatever the values contain.
+/// The `#RRS-WRITE` annotation line before each batch of AOF commands. The loader uses it to tell a write interrupted
+/// by a crash from later corruption.
 ///
-/// Its checksum also covers its file offset, so an AOF stored inside a value is not mistaken for headers.
+/// The line's checksum includes its file offset, so a copy of such a line inside a user's value is not mistaken for a
+/// real one.
 ///
-/// @param bytes the length from the end of this line to the end of the write's [AofCommitRecord]
+/// @param bytes the length of the batch, from after this line through its closing [AofCommitRecord]
 /// @param zeros how many of these bytes are 0
-/// @param syncedOffset the fsynced length of the file when the write began
+/// @param syncedOffset how much of the file was fsynced when the write began
 record WriteHeader(long bytes, long zeros, long syncedOffset) {
     static final String WORD = "#RRS-WRITE:";
     static final int MAX_LINE_BYTES = 80;
@@ -27,7 +28,9 @@ record WriteHeader(long bytes, long zeros, long syncedOffset) {
         return Ascii.bytes(text + checksum(text, offset) + "\r\n");
     }
 
-    /// @return null unless the line is a valid header written at this offset
+    /// Parses a `#RRS-WRITE` annotation that was found at the given file offset.
+    ///
+    /// @return null if the line is malformed or its checksum, which includes the offset, is wrong
     static @Nullable WriteHeader parse(String line, long offset) {
         Matcher found = LINE.matcher(line);
         if (!found.matches() || !found.group(4).equals(checksum(line.substring(0, found.start(4)), offset))) {

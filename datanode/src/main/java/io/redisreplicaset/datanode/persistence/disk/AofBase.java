@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A new AOF base file, which a snapshot job writes under a temporary name. [AofDirectory#rebase] activates it.
 public final class AofBase implements SnapshotTarget {
-    /// Bytes between fsyncs with `aof-rewrite-incremental-fsync`. This bounds the data that an fsync of the live AOF
-    /// waits behind.
+    /// With `aof-rewrite-incremental-fsync`, a rewrite fsyncs after this many bytes. Otherwise its unflushed data
+    /// would pile up and delay the fsyncs of the live AOF.
     private static final long BYTES_PER_SYNC = 4 * 1024 * 1024;
 
     /// The maximum size of one write, because Java copies each into a direct buffer that it then caches.
@@ -75,7 +75,7 @@ public final class AofBase implements SnapshotTarget {
         try {
             volume.remove(temporary);
         } catch (IOException stays) {
-            // The file is deleted at the next startup.
+            // Ignore the failure: the next startup deletes leftover temporary files.
         }
     }
 }

@@ -64,7 +64,9 @@ public final class AofDirectory {
         return baseBytes;
     }
 
-    /// @param number unique for each base file, because a cancelled rewrite may still be writing its own
+    /// Creates the temporary base file for an AOF rewrite.
+    ///
+    /// @param number makes the file name unique, since a cancelled rewrite may still be writing to its own file
     public AofBase newBase(long number, boolean syncsInSteps) {
         return new AofBase(volume, directory, temporary("base-" + number), syncsInSteps);
     }
@@ -141,7 +143,8 @@ public final class AofDirectory {
         }
     }
 
-    /// Creates a marker file that records a failed load: after a repair the AOF looks valid, but may lack writes.
+    /// Creates a `.damaged` file to remember that the AOF failed to load. A later startup then knows that writes
+    /// may be missing, even if the AOF has been repaired.
     public void markDamaged() throws IOException {
         volume.open(damageNote()).close();
         volume.syncDirectory(directory);
@@ -205,9 +208,11 @@ public final class AofDirectory {
 
     // ------------------------------------------------------------------ rewriting
 
-    /// Switches to a new incremental file. The current one must be fsynced first: only the last file may ever be torn.
+    /// Switches to a new incremental AOF file. The caller must fsync the current one first, because only the last
+    /// file of an AOF may be incomplete after a crash.
     ///
-    /// @throws IOException if that failed; the current file stays in use, except after an [UncertainDiskException]
+    /// @throws IOException if the switch failed; the current file stays in use, except after an
+    ///     [UncertainDiskException]
     public void rotate(@Nullable AofCommitRecord commitRecord) throws IOException {
         Part part = manifest.nextIncrement(stem);
         volume.remove(directory.resolve(part.name()));
@@ -225,7 +230,8 @@ public final class AofDirectory {
         count();
     }
 
-    /// Starts an incremental file that does not continue the existing AOF. It enters the manifest at [#rebase].
+    /// Starts the incremental file of a completely new AOF, for example after the data set was replaced. The
+    /// manifest lists the file only once [#rebase] has installed the matching base file.
     public void beginUnlisted(@Nullable AofCommitRecord commitRecord) throws IOException {
         close();
         volume.makeDirectory(directory);
@@ -235,8 +241,8 @@ public final class AofDirectory {
         append(List.of(), commitRecord, false);
     }
 
-    /// Completes a rewrite: the finished base, and the incremental file started with it if any, replace all other
-    /// files.
+    /// Completes an AOF rewrite. Afterwards the AOF consists only of the new base file and the currently open
+    /// incremental file, if there is one.
     public void rebase(AofBase base, boolean isSnapshot) throws IOException {
         AofIncrement open = increment;
         if (open == null || !isListed) {

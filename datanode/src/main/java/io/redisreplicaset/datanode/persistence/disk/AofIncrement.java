@@ -42,7 +42,8 @@ final class AofIncrement {
             length = end;
             lastCommitRecord = commitRecord;
         } catch (IOException refused) {
-            // Truncate after a failed fsync too, or the next process could read non-durable data from the page cache.
+            // Undo the append, even if only its fsync failed. Otherwise a restarted server could load data that is in
+            // the page cache but not on disk.
             isTorn = true;
             try {
                 truncateIfTorn();

@@ -30,7 +30,8 @@ public record AofPart(Path directory, String name, long bytes, long writtenBytes
         }
     }
 
-    /// Passes the file's contents from `offset` on to the consumer, in blocks. Blocks on disk I/O.
+    /// Reads the file from `offset` to its end, and passes each chunk to `taker`. The calling thread waits for the
+    /// disk.
     public void readFrom(long offset, Consumer<byte[]> taker) throws IOException {
         try (FileChannel file = FileChannel.open(directory.resolve(name), StandardOpenOption.READ)) {
             for (long from = offset; from < bytes; from += BLOCK_BYTES) {

@@ -101,8 +101,8 @@ public final class BackgroundSnapshotFile {
         });
     }
 
-    /// Deletes the partial file, with no further callbacks. A commit already in progress may still complete, but before
-    /// any later write.
+    /// Cancels the write and deletes the partial file. The listener is not called again. If the final rename has
+    /// already started, it may still complete, but it cannot overwrite a later snapshot.
     public void discard() {
         isOver = true;
         isDiscarded = true;

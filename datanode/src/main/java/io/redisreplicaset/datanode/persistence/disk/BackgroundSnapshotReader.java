@@ -24,7 +24,8 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     private final Runnable hasMore;
     private final BlockingQueue<byte[]> ahead = new ArrayBlockingQueue<>(MAX_BLOCKS_AHEAD);
 
-    /// Reusable buffers. Queued blocks live long enough to be tenured, so allocating new ones would cause full GCs.
+    /// A pool of read buffers. Newly allocated buffers would stay queued long enough to reach the JVM's old
+    /// generation, and cause full GCs.
     private final BlockingQueue<byte[]> spare = new ArrayBlockingQueue<>(MAX_BLOCKS_AHEAD);
 
     /// Whether a read-ahead task is queued or running on the disk thread. Main thread only.

@@ -14,7 +14,7 @@ public final class DiskThread implements DiskWorker {
     /// The timeout for an awaited task. Even a slow disk finishes sooner, so exceeding it indicates a hang.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// A safety limit on the queue, far above the sum of the callers' own limits.
+    /// The maximum number of queued disk tasks. It is only a safety net, because callers limit themselves to far fewer.
     private static final int MAX_TASKS = 10_000;
 
     private static final long IDLE_THREAD_SECONDS = 10;

@@ -44,11 +44,12 @@ public final class SharedSnapshotFile implements SnapshotTarget {
     private volatile long length;
     private volatile boolean isComplete;
 
-    /// The channel that readers use. A replaced channel stays open until all readers have closed, since one may be
-    /// using it.
+    /// The channel from which the RDB is read for replicas. It changes if a disk error moves the RDB to tmpfs. The
+    /// old channel then stays open, since a reader may still be using it.
     private volatile @Nullable FileChannel source;
 
-    /// The channels to close after the last reader. Guarded by its own monitor.
+    /// All channels opened for reading the RDB. They are closed when the last reader finishes. Synchronize on this
+    /// list to access it.
     private final List<FileChannel> sources = new ArrayList<>();
 
     private int readers;
@@ -69,8 +70,8 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         keptAs = fileName;
     }
 
-    /// Cancels the request to save the file. A rename already in progress may still complete, but before any later
-    /// write.
+    /// Stops this snapshot from replacing the node's RDB file. If the rename has already started, it may still
+    /// complete, but it cannot overwrite a later snapshot.
     public void cancelSave() {
         keptAs = null;
     }

@@ -26,8 +26,8 @@ public final class SnapshotDisk {
     /// The tmpfs directory on Linux. In a container it is small and counts against the memory limit.
     private static final Path MEMORY_DIRECTORY = Path.of("/dev/shm");
 
-    /// Limit on background files queued for the disk thread. Reached only if the disk hangs and callers keep aborting
-    /// one file and starting another.
+    /// The maximum number of RDB files that may wait for the disk thread to create them. It is reached only if the
+    /// disk hangs and callers keep retrying.
     private static final int MAX_FILES_AHEAD = 8;
 
     /// Matches `temp-<process id>-<number>.rdb`, and Redis's own temporary names, which lack the number.
@@ -116,7 +116,8 @@ public final class SnapshotDisk {
         });
     }
 
-    /// Reserves a queue slot for a background file. If this returns true, the caller must call [#create].
+    /// Reserves a place in the disk thread's queue for creating an RDB file. Returns false if too many files are
+    /// waiting. After true, the caller must call [#create].
     boolean mayBeginFile() {
         if (filesAhead.get() >= MAX_FILES_AHEAD) {
             return false;
@@ -126,7 +127,8 @@ public final class SnapshotDisk {
         return true;
     }
 
-    /// Creates the temporary file of a background snapshot and releases its queue slot. Runs on the disk thread.
+    /// Creates a temporary RDB file, and gives up the place in the queue that `mayBeginFile` reserved. Runs on the
+    /// disk thread.
     SnapshotFile create(String directory, String fileName) throws IOException {
         filesAhead.decrementAndGet();
         return open(absolute(directory), fileName);

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.persistence.disk;
 
 import java.io.IOException;
 
-/// Runs snapshot jobs over point-in-time data off the main thread: one job at a time, on a thread that may block on
-/// disk I/O.
+/// Runs the jobs that write snapshots of the data set. Jobs run one at a time on a background thread, so they may block
+/// on disk I/O.
 public interface SnapshotExecutor {
     /// A job that runs in steps.
     interface Job {
@@ -11,12 +11,13 @@ public interface SnapshotExecutor {
         boolean step();
     }
 
-    /// Queues the job behind earlier ones.
+    /// Queues a snapshot job, which runs after all earlier ones.
     ///
-    /// @return false if the queue is full; retry later
+    /// @return false if the queue is full; the caller should retry later
     boolean begin(Job job);
 
-    /// Called by a job to yield the CPU to other threads, provided that the job still gets a share of it.
+    /// Called by a snapshot job to let other threads run. Does nothing if the job has already yielded so much that
+    /// it risks starving.
     void yieldCpu();
 
     /// Blocks until a job finishes or `nanos` have elapsed.

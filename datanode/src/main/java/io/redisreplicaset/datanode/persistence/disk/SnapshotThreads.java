@@ -12,7 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// The thread has normal priority and [yields][#yieldCpu] voluntarily. A garbage collection cannot start until every
 /// thread in Java code reaches a safepoint: with `nice` 10 on busy CPUs, that stalls the main thread for up to 45 ms.
 public final class SnapshotThreads implements SnapshotExecutor {
-    /// Limits the threads that pile up behind a job that is stuck in disk I/O.
+    /// The maximum number of snapshot threads. If one hangs in disk I/O, later ones wait for it and would otherwise
+    /// pile up.
     private static final int MAX_THREADS = 4;
 
     private final ReentrantLock jobLock = new ReentrantLock(true);
@@ -33,7 +34,7 @@ public final class SnapshotThreads implements SnapshotExecutor {
     }
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // yielding affects only client latency
+    @SuppressWarnings("ThreadPriorityCheck") // Thread.yield only lowers client latency; correctness does not need it
     public void yieldCpu() {
         if (yieldBudget.mayYield(System.nanoTime())) {
             Thread.yield();
@@ -58,8 +59,8 @@ public final class SnapshotThreads implements SnapshotExecutor {
     @Override
     public void await(long nanos) throws IOException {
         try {
-            // Wait for a job to finish. A permit left by an earlier job ends the wait early, and the caller then checks
-            // again.
+            // Wait for a snapshot job to finish. The semaphore may still hold a permit from an earlier job. Waking
+            // early is harmless, because the caller checks again.
             boolean _ = finishedJobs.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -13,7 +13,8 @@ import java.util.concurrent.Executor;
 public final class SystemVolume implements Volume {
     private final Executor sweeper;
 
-    /// @param sweeper closes deleted files, which frees their blocks and takes seconds for a large file
+    /// @param sweeper the executor that closes deleted files; closing frees their disk space, which takes seconds
+    ///     for a large file
     public SystemVolume(Executor sweeper) {
         this.sweeper = sweeper;
     }

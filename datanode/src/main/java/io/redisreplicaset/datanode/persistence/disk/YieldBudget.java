@@ -3,10 +3,10 @@ package io.redisreplicaset.datanode.persistence.disk;
 /// Limits how much CPU time a snapshot job yields to other threads. Without a limit it would get about 2% of a busy
 /// CPU.
 final class YieldBudget {
-    /// The job may yield for this multiple of the time that it has worked.
+    /// For each millisecond that a snapshot job works, it may yield the CPU for this many milliseconds.
     private static final int YIELD_RATIO = 3;
 
-    /// The maximum yield time that the job can accumulate while the CPU is uncontended.
+    /// By working, a snapshot job earns time for which it may yield the CPU. It can save up at most this much.
     private static final long MAX_CREDIT_NANOS = 20_000_000;
 
     private long creditNanos;
@@ -16,14 +16,16 @@ final class YieldBudget {
         this.sinceNanos = nowNanos;
     }
 
-    /// Credits the time worked since the last call, and returns whether the job may yield.
+    /// Whether the snapshot job has worked long enough to yield the CPU again. The work since the last call is
+    /// added to its budget first.
     boolean mayYield(long nowNanos) {
         creditNanos = Math.min(MAX_CREDIT_NANOS, creditNanos + (nowNanos - sinceNanos) * YIELD_RATIO);
         sinceNanos = nowNanos;
         return creditNanos > 0;
     }
 
-    /// Deducts the time just spent yielding from the credit.
+    /// Called after the snapshot job has yielded the CPU. Subtracts the time that it waited from its budget for
+    /// yielding.
     void yielded(long nowNanos) {
         creditNanos -= nowNanos - sinceNanos;
         sinceNanos = nowNanos;

@@ -33,8 +33,9 @@ final class CheckedByteReader {
         return at - start;
     }
 
-    /// Rejects an encoding whose declared counts or lengths differ from its content. This server does not need them,
-    /// but a redis-server replica receives a RESTORE payload verbatim and trusts them.
+    /// Checks that a count or length declared in the data matches the actual one. This server does not rely on
+    /// declared values. But RESTORE payloads are forwarded unchanged to replicas, and a Redis replica does rely on
+    /// them.
     void requireSame(String what, long found, long declared) throws RdbFormatException {
         if (found != declared) {
             throw corrupt(found + " as " + what, "" + declared);

@@ -140,7 +140,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void time(long unixMillis) {
-            hash.reserveElementBytes(pairBytes); // setting a TTL reallocates the field and its value
+            hash.reserveElementBytes(pairBytes); // adding a TTL copies the field and value, which needs memory
             hash.expire(field, 0, field.length, unixMillis);
         }
     }

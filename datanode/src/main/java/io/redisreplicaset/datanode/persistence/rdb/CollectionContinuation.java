@@ -15,9 +15,9 @@ abstract class CollectionContinuation implements ValueContinuation {
     /// @return false if nothing remains
     abstract boolean writeNext(RdbOutput out);
 
-    /// Writes the first chunk.
+    /// Starts writing the collection to the RDB. Only the first part of a large one is written.
     ///
-    /// @return the unwritten remainder, or null if the value is complete
+    /// @return the object that writes the rest, or null if nothing is left
     final @Nullable ValueContinuation begin(RdbOutput out) {
         return write(out, RdbOutput.MAX_CHUNK_BYTES) ? null : this;
     }
@@ -38,15 +38,15 @@ abstract class CollectionContinuation implements ValueContinuation {
         return false;
     }
 
-    /// Writes a string as the last token of [#writeNext].
+    /// Writes a string. A long one is finished later in chunks, so [#writeNext] must write nothing after this call.
     final void string(StoredBytes bytes, RdbOutput out) {
         string(bytes, out, _ -> {});
     }
 
-    /// Writes a string that is followed by more tokens.
+    /// Writes a string and then calls `after`. A long string is written in chunks, so `after` may run after this
+    /// method has returned.
     ///
-    /// @param after writes those tokens once the string is complete, which may be later. It may also end with a
-    ///     string
+    /// @param after writes what follows the string, such as a score; its last step may be another `string` call
     final void string(StoredBytes bytes, RdbOutput out, Consumer<RdbOutput> after) {
         longString = StringFormat.writeBytes(bytes, out);
         if (longString == null) {

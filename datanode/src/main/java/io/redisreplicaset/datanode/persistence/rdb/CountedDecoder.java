@@ -8,7 +8,7 @@ abstract class CountedDecoder extends ValueDecoder {
     private final RdbVisitor.Kind kind;
     private long left;
 
-    /// Receives the decoded elements.
+    /// The callback that receives each element of the collection being decoded.
     RdbVisitor.Elements sink = RdbVisitor.Elements.DISCARD;
 
     /// The most recently requested token.
@@ -24,9 +24,9 @@ abstract class CountedDecoder extends ValueDecoder {
         return token;
     }
 
-    /// Consumes the element count.
+    /// Starts decoding a collection whose element count has just been read.
     ///
-    /// @param parts the number of [#nextElement] calls per element
+    /// @param parts how often [#nextElement] is called per element, for example twice for a hash's field and value
     final void count(RdbInput in, int parts) throws RdbFormatException {
         long elements = in.number();
         CompactEncodingFormat.requireElements(elements, in);

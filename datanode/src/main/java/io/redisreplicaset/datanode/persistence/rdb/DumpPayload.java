@@ -15,12 +15,13 @@ import java.nio.ByteOrder;
 public final class DumpPayload {
     private static final int VERSION_BYTES = 2;
 
-    /// Version and checksum.
+    /// The size of a DUMP payload's footer: a 2-byte RDB version and an 8-byte checksum.
     static final int FOOTER_BYTES = VERSION_BYTES + Long.BYTES;
 
-    /// The newest RDB type that RESTORE accepts in a payload of version 10 or lower. A Redis 7.0 replica receives
-    /// RESTORE payloads verbatim and must understand them. Hashes with field TTLs are exempt: no such replica is
-    /// attached while they exist.
+    /// The newest value encoding that Redis 7.0 can read. RESTORE rejects newer encodings in payloads of RDB
+    /// version 10 or lower, because it forwards payloads unchanged to replicas, which may run Redis 7.0.
+    ///
+    /// Hashes with field TTLs are still accepted, since no Redis 7.0 replica is connected while they exist.
     private static final RdbType NEWEST_TYPE = RdbType.STREAM_LISTPACKS_2;
 
     /// The read chunk size. Chunking avoids a second heap copy of a long string.
@@ -63,14 +64,14 @@ public final class DumpPayload {
         out.clear();
     }
 
-    /// Whether the checksum is valid and the RDB version is at most that of Redis 7.0, or of 8.0 for a hash with field
-    /// TTLs.
+    /// Whether a client's RESTORE payload has a valid checksum and a supported RDB version. The newest supported
+    /// version is 10 (Redis 7.0), or 12 for a hash with field TTLs.
     public static boolean isValid(ByteBuffer payload) {
         return isOfKnownVersion(payload) && hasValidChecksum(payload);
     }
 
-    /// Whether the checksum is valid and this server can read the RDB version. Used for payloads that a master has
-    /// already accepted; a client's payload must also be readable by this node's replicas.
+    /// Whether a payload replicated from the master has a valid checksum and an RDB version that this server can
+    /// read. Payloads from clients get a stricter check, because older replicas must be able to read them too.
     public static boolean isValidForAnyVersion(ByteBuffer payload) {
         if (payload.limit() < FOOTER_BYTES) {
             return false;

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// The plain RDB encoding of collections: a count followed by the elements. This server writes it because every version
 /// of every peer can read it.
 final class ElementsFormat {
-    /// Special values of the length byte of a score that is stored as text.
+    /// Old RDB files store a sorted set score as a length byte followed by text. This length means NaN, and the
+    /// next two mean positive and negative infinity.
     private static final int NOT_A_NUMBER = 253;
 
     private static final int INFINITY = 254;

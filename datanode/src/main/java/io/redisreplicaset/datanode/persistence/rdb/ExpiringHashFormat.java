@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///   Valkey since 9.0:   number of fields | for each: field | value | 8 bytes expiry, or -1
 /// ```
 final class ExpiringHashFormat {
-    /// Redis stores a field's expiry time in 48 bits.
+    /// The latest possible expiry time of a hash field, in Unix milliseconds. Redis stores it in 48 bits.
     private static final long LATEST = (1L << 48) - 1;
 
     private ExpiringHashFormat() {}
@@ -62,7 +62,8 @@ final class ExpiringHashFormat {
         }
     }
 
-    /// Decodes the encoding that Redis uses for large hashes with field TTLs, and this server for any size.
+    /// Decodes a hash with field TTLs that is stored field by field. Redis uses this format for large hashes, and
+    /// this server uses it for all sizes.
     static final class Decoder extends CountedDecoder {
         private boolean isCounted;
         private boolean hasField;
@@ -124,7 +125,7 @@ final class ExpiringHashFormat {
         @Override
         public Token take(RdbInput in) throws RdbFormatException {
             if (!hasTime) {
-                hasTime = true; // skip the earliest expiry time: it is repeated with its field
+                hasTime = true; // ignore the header's earliest expiry time, since each field has its own
                 return Token.STRING;
             }
             Elements receiver = visitor.elements(database, key, Kind.HASH, expireAtMillis);

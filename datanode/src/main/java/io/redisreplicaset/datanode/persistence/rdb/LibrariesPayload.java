@@ -41,7 +41,8 @@ public final class LibrariesPayload {
         return DumpPayload.isValidForAnyVersion(ByteBuffer.wrap(bytes));
     }
 
-    /// Whether a validated payload is empty or starts with a library. Any other payload comes from DUMP.
+    /// Whether the payload comes from FUNCTION DUMP rather than from DUMP: it is empty or starts with a function
+    /// library. Its footer must already have been validated.
     public static boolean isOfLibraries(byte[] bytes) {
         return bytes.length == DumpPayload.FOOTER_BYTES || (bytes[0] & 0xff) == RdbOpcode.LIBRARY;
     }

@@ -26,20 +26,21 @@ final class Lzf {
     private static final int MAX_COPY_BYTES = 264;
     private static final int MAX_LITERAL_BYTES = 32;
 
-    /// The minimum match length. LZF allows 3-byte matches, but between literals they save nothing, and they are so
-    /// common in ids and tokens that processing them would dominate a full sync.
+    /// The shortest repeated sequence that is compressed. LZF allows 3 bytes, but such short matches often save no
+    /// space. They are also so frequent in IDs and tokens that they would take up most of a full sync's time.
     private static final int MIN_COPY_BYTES = Integer.BYTES;
 
-    /// The search step grows by one each time this many bytes pass without a match.
+    /// Speeds up incompressible data: after every 64 bytes without a match, the search skips one more byte per step.
     private static final int SKIP_TRIGGER_BYTES = 64;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /// The last position of each 4-byte sequence, by hash. Positions accumulate across strings, so the table needs no
-    /// clearing between them.
+    /// A hash table of where each 4-byte sequence was last seen. Positions keep counting up from one string to the
+    /// next, so old entries are recognizable and the table need not be cleared.
     private final int[] seenAt = new int[1 << HASH_BITS];
 
-    /// The cumulative position at which the current string starts. Lower table entries belong to earlier strings.
+    /// Where the current string starts, counting all strings compressed so far as one input. Entries of `seenAt`
+    /// below this are from earlier strings and are ignored.
     private int base = 1;
 
     private int nextBase = 1;

@@ -10,10 +10,12 @@ final class LzfDecompressor {
     /// The maximum expansion ratio: a 3-byte back-reference yields 264 bytes.
     static final int MAX_GROWTH = 88;
 
-    /// The maximum size of one LZF instruction. Up to this many input bytes may stay unconsumed until more arrive.
+    /// The longest LZF instruction: a control byte and 32 literal bytes. An incomplete instruction stays unread
+    /// until the rest arrives.
     static final int MAX_INSTRUCTION_BYTES = 33;
 
-    /// Strings up to this length are returned in one chunk if all their input is available.
+    /// The size of one chunk of decompressed output. A string up to this size is returned whole, provided that all
+    /// its compressed bytes have arrived.
     static final int PART_BYTES = 64 * 1024;
 
     private static final int HISTORY_BYTES = 1 << 13;

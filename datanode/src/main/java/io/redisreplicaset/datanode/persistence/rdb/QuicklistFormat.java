@@ -4,7 +4,8 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 
 /// The quicklist encoding of lists, which Redis writes since 3.2.
 final class QuicklistFormat {
-    /// The container type before each quicklist node since Redis 7.0: one large element, or a listpack.
+    /// Marks a quicklist node that holds one large element instead of a listpack. RDB files have this tag since
+    /// Redis 7.0.
     private static final long PLAIN = 1;
 
     private static final long PACKED = 2;

@@ -11,11 +11,13 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// An incremental tokenizer for RDB data that arrives in chunks.
+/// Splits RDB data into numbers and strings (tokens) as it arrives in chunks.
 ///
-/// An incomplete token stays buffered and is retried when more input arrives. That is only a few bytes, because string
-/// content is consumed as it arrives, so parsing takes linear time for any value and chunk size. Memory is allocated
-/// only for bytes received, whatever length a peer declares, and there is no garbage per key.
+/// An incomplete token is parsed again when more input arrives. Parsing still takes linear time, because string
+/// contents are consumed at once and never reread.
+///
+/// Memory is allocated only for bytes actually received, so a false length cannot exhaust it. No Java objects are
+/// allocated per key.
 final class RdbInput {
     /// The kinds of token that a parser can request.
     enum Token {
@@ -41,10 +43,11 @@ final class RdbInput {
     /// Bounded by the JVM's maximum array length.
     private static final int MAX_STRING_BYTES = Integer.MAX_VALUE - 64;
 
-    /// The string assembly buffer is dropped instead of reused if it exceeds this size.
+    /// The buffer that joins a string's chunks is reused up to this size. A larger one is released.
     private static final int KEPT_BYTES = 64 * 1024;
 
-    /// The maximum number of unread bytes when more input is fed: one LZF instruction.
+    /// The most bytes that can be left unparsed at the end of an input chunk. The worst case is an incomplete LZF
+    /// instruction.
     private static final int MAX_LEFT_BYTES = LzfDecompressor.MAX_INSTRUCTION_BYTES;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -64,7 +67,7 @@ final class RdbInput {
     /// Offset, from the start of the snapshot, of `window[0]`.
     private long windowOffset;
 
-    /// Bytes of the window before this index are included in the checksum.
+    /// The index in the input buffer up to which the RDB checksum has been computed.
     private int summedTo;
 
     private final LzfDecompressor decompressor = new LzfDecompressor();
@@ -72,7 +75,7 @@ final class RdbInput {
     private byte[] gathered = new byte[0];
     private int gatheredLength;
 
-    // The state of the string being read.
+    // Whether a string has been partly read. The following fields describe that string.
     private boolean isInString;
     private boolean isCompressed;
     private int bytesLeft;

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
-/// RDB opcodes and the prefixes of length encodings.
+/// The constants of the RDB format: opcodes, and the tags of length encodings. Those added after RDB version 7 are
+/// taken from what released servers write.
 ///
-/// @see <a href="https://rdb.fnordig.de/file_format.html">Redis RDB file format</a> up to version 7; later numbers are
-///     those that released servers write
+/// @see <a href="https://rdb.fnordig.de/file_format.html">Redis RDB file format</a>, which covers versions up to 7
 final class RdbOpcode {
     /// Types count up from 0 and opcodes down from 255, so an unknown byte up to this one is taken for a type.
     static final int MAX_TYPE = 127;
@@ -24,19 +24,21 @@ final class RdbOpcode {
     static final int DATABASE = 254;
     static final int END = 255;
 
-    /// Upper two bits of a length's first byte.
+    /// The top two bits of an RDB length select its encoding. This value means that the length is in the byte's
+    /// other six bits.
     static final int LENGTH_6_BITS = 0;
 
     static final int LENGTH_14_BITS = 1;
     static final int LENGTH_WIDE = 2;
     static final int LENGTH_ENCODED = 3;
 
-    /// The first byte of a 32-bit or 64-bit length.
+    /// The prefix byte that announces a 32-bit length in an RDB.
     static final int LENGTH_32_BITS = 0x80;
 
     static final int LENGTH_64_BITS = 0x81;
 
-    /// Lower six bits of an encoded string's first byte.
+    /// Marks an RDB string that is stored as an 8-bit integer. The tag is in the low six bits of the string's first
+    /// byte.
     static final int STRING_INT_8 = 0;
 
     static final int STRING_INT_16 = 1;

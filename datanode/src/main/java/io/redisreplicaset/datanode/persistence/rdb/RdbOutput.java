@@ -14,11 +14,13 @@ final class RdbOutput {
     /// Shorter strings do not benefit from compression.
     private static final int MIN_COMPRESS_BYTES = 21;
 
-    /// After this many consecutive strings of similar length compress poorly, only a sample is tried until one
-    /// compresses well. Attempts on tokens, ids, images and compressed data would otherwise dominate snapshot time.
+    /// After this many similar-sized strings in a row have compressed poorly, compression is tried only
+    /// occasionally, until it works again. Otherwise incompressible values, such as images and random IDs, would
+    /// take up most of a snapshot's time.
     private static final int FAILURES_BEFORE_SAMPLING = 64;
 
-    /// The sampling interval. It is odd so that keys and values, which alternate, are both sampled.
+    /// While strings compress poorly, compression is tried on only one in this many. The number is odd so that both
+    /// keys and values get tried, since they alternate.
     private static final int SAMPLE_INTERVAL = 17;
 
     /// Compression counts as poor if it saves less than 1/16 of the string.
@@ -36,7 +38,8 @@ final class RdbOutput {
     private byte[] scratch = new byte[1024];
     private int length;
 
-    /// Counts consecutive poorly compressed strings, indexed by the bit width of the string's length.
+    /// How many strings in a row have compressed poorly. There is one counter per size range: 32 to 63 bytes, 64 to
+    /// 127 bytes, and so on.
     private final long[] failuresInARow = new long[Integer.SIZE];
 
     RdbOutput(boolean compressesStrings) {

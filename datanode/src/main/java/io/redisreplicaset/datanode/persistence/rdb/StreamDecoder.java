@@ -102,7 +102,8 @@ final class StreamDecoder extends ValueDecoder {
         return taken < all.size() ? all.get(taken) : finish(in);
     }
 
-    /// Processes the current section once all its tokens have been read.
+    /// Handles a completely read part of a Redis stream, such as a listpack or a consumer group header. Returns
+    /// what to read next.
     private Token finish(RdbInput in) throws RdbFormatException {
         int last = taken - 1;
         switch (part) {
@@ -155,7 +156,8 @@ final class StreamDecoder extends ValueDecoder {
                 }
             }
             case NODE_ID, GROUP_NAME, CONSUMER_NAME -> {
-                // Nothing to emit yet: the ID or name stays in `string` until the data that it labels has been read.
+                // Keep the ID or name in `string` for now. It is passed on together with the node, group or consumer
+                // that follows.
             }
         }
         return next();

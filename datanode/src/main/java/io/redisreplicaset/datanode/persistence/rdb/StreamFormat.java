@@ -24,7 +24,7 @@ final class StreamFormat extends CollectionContinuation {
     private final Iterator<GroupReader> groups;
     private boolean hasMetadata;
 
-    // Progress within the consumer group being written.
+    // The current consumer group's pending entries that have not been written yet.
     private Iterator<PendingEntry> pending = Collections.emptyIterator();
     private @Nullable GroupReader withoutConsumers;
     private Iterator<ConsumerReader> consumers = Collections.emptyIterator();

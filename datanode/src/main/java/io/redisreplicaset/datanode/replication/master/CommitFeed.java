@@ -3,10 +3,10 @@ package io.redisreplicaset.datanode.replication.master;
 import io.redisreplicaset.datanode.replication.CommitNotice;
 import java.util.OptionalLong;
 
-/// Decides when to send a [CommitNotice] to one replica.
+/// Decides when to tell a replica which offset a quorum has acknowledged ([CommitNotice]).
 ///
-/// The stream is sent in slices that may end inside a command, so this class records a command boundary at which the
-/// sender stops. A replica that never catches up therefore still gets its notices.
+/// That message can only be inserted between two commands, but the replication stream is sent in arbitrary chunks. So
+/// this class makes the sender stop at known command boundaries, even if the replica never catches up.
 public final class CommitFeed {
     private static final long NOT_STARTED = -1;
 
@@ -14,16 +14,16 @@ public final class CommitFeed {
     private long reportedOffset = CommitNotice.UNTRACKED;
     private long awaitedOffset;
 
-    /// Records that the replica wants updates of the commit offset until that reaches `offset`.
+    /// Records that the replica wants progress updates until a quorum has acknowledged `offset`.
     public void await(long offset) {
         awaitedOffset = Math.max(awaitedOffset, offset);
     }
 
-    /// Returns the commit offset to send before more of the stream, or empty if no notice is due or the sender has not
-    /// reached the command boundary.
+    /// Returns the quorum-acknowledged offset to report to the replica now. Empty if no report is due, or if one
+    /// might land in the middle of a replicated command.
     ///
     /// @param sentOffset the last offset sent to the replica
-    /// @param streamOffset the end of the stream, outside any command or transaction
+    /// @param streamOffset the end of the replication stream; must not be inside a command or transaction
     public OptionalLong next(long sentOffset, long streamOffset, long commitOffset) {
         if (boundary != NOT_STARTED && sentOffset < boundary) {
             return OptionalLong.empty();
@@ -39,7 +39,8 @@ public final class CommitFeed {
         return OptionalLong.of(offset);
     }
 
-    /// The stream may be sent up to this offset before [#next] must be called again.
+    /// The replication offset at which the sender must pause and call [#next]. It lies between two commands, so a
+    /// REPLCONF message can be inserted there.
     public long boundary() {
         return boundary;
     }

@@ -1,9 +1,10 @@
 package io.redisreplicaset.datanode.replication.master;
 
-/// Limits how far a `Quorum` master may extend the replication stream before writes wait.
+/// Throttles writes on a master with `Quorum` durability, so that replicas do not overflow their output buffers. There
+/// are two limits:
 ///
-/// The *window* bounds uncommitted bytes, so the replicas that the quorum needs never reach their output buffer limit.
-/// It can stop writes. The *pace* is a token-bucket rate limit that protects the other replicas, and only slows writes.
+/// - The *window* stops writes while too many bytes await acknowledgement by a quorum.
+/// - The *pace*, a token-bucket rate limit, slows writes for lagging replicas that the quorum does not need.
 public final class FlowControl {
     /// No rate limit, used while no replica lags.
     public static final long UNPACED = Long.MAX_VALUE;
@@ -11,7 +12,7 @@ public final class FlowControl {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double MAX_BURST_SECONDS = 0.05;
 
-    /// Caps the token bucket's debt after a large write, so that the rate limit never blocks writes for longer.
+    /// The longest time for which the rate limit may delay later writes after one very large write.
     private static final double MAX_DEBT_SECONDS = 0.25;
 
     private boolean isPaced;
@@ -20,7 +21,8 @@ public final class FlowControl {
     private long lastCommitOffset;
     private long progressNanos;
 
-    /// Recomputes the write limit from the commit offset and the rate limit.
+    /// Recomputes how much more the master may write. It may be at most `windowBytes` ahead of the offset that a
+    /// quorum has acknowledged, and may write at most `bytesPerSecond`.
     ///
     /// @return the replication offset at which further writes must wait
     public long update(long streamOffset, long commitOffset, long windowBytes, long bytesPerSecond, long nowNanos) {
@@ -46,7 +48,8 @@ public final class FlowControl {
         return isPaced;
     }
 
-    /// How long writes have been blocked by the limit on uncommitted bytes with no commit, as of the last `update`.
+    /// How long writes have been waiting for a quorum of replicas that makes no progress. The value is as of the
+    /// last `update` call.
     public long stuckNanos() {
         return lastNanos - progressNanos;
     }

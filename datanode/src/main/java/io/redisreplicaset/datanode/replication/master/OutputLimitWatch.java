@@ -5,10 +5,12 @@ public final class OutputLimitWatch {
     private boolean isAboveSoft;
     private long aboveSoftSinceNanos;
 
+    /// The output buffer limits of a replica.
+    ///
     /// @param hardBytes disconnect immediately above this size; 0 for no limit
     /// @param softBytes disconnect after `softNanos` above this size; 0 for no limit
-    /// @param backlogBytes the floor for both limits: the backlog is retained anyway, and a lower limit would
-    ///     disconnect a replica that was just granted a partial sync
+    /// @param backlogBytes the backlog size. Lower limits are raised to it, because they would save no memory and
+    ///     could disconnect a replica right after a partial sync
     public record Limits(long hardBytes, long softBytes, long softNanos, long backlogBytes) {
         public Limits withoutSoft() {
             return new Limits(hardBytes, 0, 0, backlogBytes);

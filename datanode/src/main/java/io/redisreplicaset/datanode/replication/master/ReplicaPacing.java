@@ -3,14 +3,14 @@ package io.redisreplicaset.datanode.replication.master;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Decides how much one lagging replica set member may throttle writes on the master.
+/// Decides how much the master slows down writes for a lagging replica.
 ///
-/// Above a threshold, writes are slowed so that the rest of the member's output buffer lasts for a given time. That
-/// time grows whenever the member is disconnected at its limit, so that a full sync under heavy writes eventually
-/// finishes instead of looping. If the last attempt fails too, the member causes no throttling until its entry expires.
+/// Once the replica's output buffer passes a threshold, writes are limited so that the remaining space lasts for a set
+/// time. Each overflow increases that time, so that a full sync under heavy load eventually succeeds. After three
+/// overflows, the master stops slowing down for that replica for ten minutes.
 public final class ReplicaPacing {
-    /// Writes are throttled so that a lagging replica's remaining output buffer lasts this many seconds. Indexed by
-    /// how often that replica has already been disconnected at its limit.
+    /// The master slows writes so that a lagging replica's output buffer takes at least this many seconds to fill.
+    /// Each time the buffer overflows anyway, the next value is used.
     private static final int[] BUFFER_SECONDS = {4, 32, 256};
 
     private static final long RECORD_NANOS = 600_000_000_000L;
@@ -21,8 +21,8 @@ public final class ReplicaPacing {
         }
     }
 
-    /// Recent disconnects at the output buffer limit, by node ID. Bounded: only replica set members have entries,
-    /// and each addition removes the expired ones.
+    /// Each replica's recent output buffer overflows, by node ID. The map stays small, because external replicas
+    /// are not tracked and expired entries are removed on each insert.
     private final Map<String, Drops> byNodeId = new HashMap<>();
 
     /// Records that the replica was disconnected at its output buffer limit.
@@ -38,7 +38,8 @@ public final class ReplicaPacing {
         byNodeId.remove(nodeId);
     }
 
-    /// Whether the replica is recovering from a disconnect at its output buffer limit and may still throttle writes.
+    /// Whether this replica recently overflowed its output buffer, and the master is still willing to slow down
+    /// writes so that it can catch up.
     public boolean isRetrying(String nodeId, long nowNanos) {
         int count = drops(nodeId, nowNanos);
         return count > 0 && count < BUFFER_SECONDS.length;
@@ -48,10 +49,10 @@ public final class ReplicaPacing {
         return !byNodeId.isEmpty() && byNodeId.keySet().stream().anyMatch(nodeId -> isRetrying(nodeId, nowNanos));
     }
 
-    /// The master's write rate limit while this replica lags, or [FlowControl#UNPACED] if it has overflowed its
-    /// output buffer too often to be waited for.
+    /// The write rate that the master allows while this replica lags. After repeated output buffer overflows, the
+    /// master gives up on the replica, and this returns [FlowControl#UNPACED] (no limit).
     ///
-    /// @param spareBytes the output buffer space between the throttling threshold and the hard limit
+    /// @param spareBytes the output buffer space that is left when throttling starts
     public long bytesPerSecond(String nodeId, long spareBytes, long nowNanos) {
         int count = drops(nodeId, nowNanos);
         return count < BUFFER_SECONDS.length ? Math.max(1, spareBytes / BUFFER_SECONDS[count]) : FlowControl.UNPACED;

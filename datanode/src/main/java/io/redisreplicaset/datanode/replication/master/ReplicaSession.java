@@ -76,7 +76,8 @@ public final class ReplicaSession {
     public String infoState() {
         return switch (phase) {
             case AWAITING_SNAPSHOT -> "wait_bgsave";
-            // A snapshot that is sent while being written is reported as still being saved, as Redis tools expect.
+            // Redis tools expect `wait_bgsave` during a diskless sync, in which the RDB is sent while it is being
+            // generated.
             case RECEIVING_SNAPSHOT -> isFromFile ? "send_bulk" : "wait_bgsave";
             case AWAITING_ACK, ONLINE -> "online";
         };

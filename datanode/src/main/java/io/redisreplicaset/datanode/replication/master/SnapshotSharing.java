@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.replication.master;
 
 import java.util.List;
 
-/// Decides when to start a snapshot for a full sync. All waiting replicas share it. A replica that arrives later gets
-/// the next one, unless `repl-diskless-sync` is off and the file is still being written.
+/// Decides when to start the snapshot for a full sync. All waiting replicas share one snapshot, and latecomers wait for
+/// the next. With `repl-diskless-sync` off, a latecomer can still join while the file is being written.
 public final class SnapshotSharing {
     /// The maximum number of snapshots in transfer. More than one, so that a slow replica does not block all others.
     /// Each uses disk space until its last replica has received it.
@@ -24,7 +24,8 @@ public final class SnapshotSharing {
         }
     }
 
-    /// Whether waiting replicas may share a snapshot that starts now, whatever triggered it.
+    /// Whether a snapshot that starts now, for example for BGSAVE, may also be sent to replicas that wait for a
+    /// full sync. `beingSent` counts the earlier snapshots still in transfer.
     public static boolean mayJoin(int beingSent) {
         return beingSent < MAX_BEING_SENT;
     }

@@ -5,7 +5,8 @@ package io.redisreplicaset.datanode.replication.replica;
 /// Each failure requires an expensive full sync and is likely to recur, because a setting or version differs and an
 /// administrator has to fix it. The backoff therefore grows until replication has run for a while without a failure.
 final class ApplyFailures {
-    /// The reconnect delay after the second failure to apply replicated data. The first is retried at once.
+    /// The initial reconnect backoff when applying replicated data keeps failing. It starts with the second
+    /// failure; after the first, the replica reconnects immediately.
     static final long INITIAL_BACKOFF_NANOS = 1_000_000_000L;
 
     static final long MAX_BACKOFF_NANOS = 300 * INITIAL_BACKOFF_NANOS;
@@ -31,9 +32,9 @@ final class ApplyFailures {
         backoffNanos = 0;
     }
 
-    /// Advances the timer that clears the failure.
+    /// Forgets the last failure once replication has worked for ten minutes.
     ///
-    /// @param wasUp whether the link has been up since the last call; time spent in a full sync does not count
+    /// @param wasUp whether the replication link has been up since the last call; a full sync does not count as up
     void tick(boolean wasUp, long nowNanos) {
         if (!wasUp) {
             upSinceNanos = nowNanos;
@@ -49,8 +50,8 @@ final class ApplyFailures {
         return backoffNanos;
     }
 
-    /// Describes the last failure to apply replicated data, as a sentence without its subject "This node"; empty
-    /// for none.
+    /// Why replicated data last failed to apply; empty if there was no failure. Callers prefix the text with "This
+    /// node".
     String last() {
         return last;
     }

@@ -22,7 +22,8 @@ public final class Handshake {
     static final Step.Failed CYCLE = new Step.Failed(
             "MASTER replicates from this node, directly or indirectly: " + "refusing a replication cycle");
 
-    /// The latest Valkey version that changed the RDB format and whose format this server reads.
+    /// The version that this replica reports to a Valkey master in `REPLCONF version`. It selects the newest Valkey
+    /// RDB format that this server can read.
     public static final String VALKEY_RELEASE = "9.0.0";
 
     private final LinkActions actions;
@@ -57,8 +58,9 @@ public final class Handshake {
         isOldProtocol = false;
     }
 
-    /// Enables REPLCONF version after an aborted full sync. Without it, Valkey 9 writes its old RDB format and aborts
-    /// at the first hash field with a TTL. It is not sent by default because Redis counts it as an error.
+    /// Makes the next handshake send `REPLCONF version`, in case the master is Valkey 9. Without that command,
+    /// Valkey uses an old RDB format and aborts the sync at the first hash field with a TTL. The command is not
+    /// sent by default because Redis counts it as an error.
     void fullSyncAborted() {
         sendsVersion = true;
     }
@@ -182,7 +184,7 @@ public final class Handshake {
         }
     }
 
-    /// Handles the membership layer's decision on whether this node may replicate from the upstream.
+    /// Continues with PSYNC if the upstream's epoch (election term) was accepted, and fails the handshake otherwise.
     Step judged(boolean mayBeFollowed) {
         if (!mayBeFollowed) {
             return new Step.Failed("MASTER is in an earlier epoch than this node");
@@ -236,8 +238,8 @@ public final class Handshake {
 
     private Step fallBack(String text) {
         if (parameters.login().isPresent() || requesterRole == LinkEvent.RequesterRole.RESIGNING_MASTER) {
-            // A replica set member cannot keep its data guarantees with SYNC, which has no replication id or offset.
-            // FAILOVER cannot fall back to SYNC either: only PSYNC can ask the upstream to take over.
+            // Do not fall back to the legacy SYNC in these two cases. A node in a replica set needs PSYNC's replication
+            // ID and offset for safe failovers. The FAILOVER command needs PSYNC to ask the other node to take over.
             return new Step.Failed("MASTER refused to sync: " + text);
         }
         actions.warn("MASTER answered PSYNC with '" + text + "', falling back to SYNC");

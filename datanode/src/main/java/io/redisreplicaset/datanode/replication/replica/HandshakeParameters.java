@@ -12,9 +12,10 @@ import java.util.Optional;
 /// @param password empty if none is needed
 /// @param listeningPort the port at which other nodes reach this one
 /// @param announcedAddress empty to use the connection's source address
-/// @param login authenticates one replica set member to another; empty for a standalone node
-/// @param holdsHistoryOfSet whether this node holds its replica set's data, which only a member may change
-/// @param member the arguments of `REPLCONF replicaset`; empty for a standalone node
+/// @param login the authentication between nodes of one replica set; empty for a standalone node
+/// @param holdsHistoryOfSet whether this node has data of its replica set; if so, it refuses to replicate from an
+///     outside server
+/// @param member the arguments of `REPLCONF replicaset`, which identify this node; empty for a standalone node
 public record HandshakeParameters(
         String user,
         String password,
@@ -41,7 +42,8 @@ public record HandshakeParameters(
         return login.flatMap(call -> call.proof(answer)).map(LinkCommand::new);
     }
 
-    /// The commands to send to an authenticated replica set member, in order. Each gets a one-line reply.
+    /// The handshake commands for an upstream in the same replica set, in order. `proof` is the AUTH command that
+    /// completes this node's login. Each command gets a one-line reply.
     List<LinkCommand> toMember(LinkCommand proof) {
         List<LinkCommand> commands = new ArrayList<>(List.of(proof));
         addDescription(commands, "capa", CommitNotice.CAPABILITY);

@@ -19,13 +19,13 @@ public sealed interface LinkEvent {
         }
     }
 
-    /// This node's role in the replication stream that it asks to resume.
+    /// Whether this node was a replica or a master before it sent PSYNC.
     enum RequesterRole {
         REPLICA,
-        /// This node generated the replication ID as master. If the upstream still uses that ID, it replicates
-        /// from this node, and following it would form a cycle.
+        /// This node was a master and created its replication ID itself. An upstream that replies with the same
+        /// ID must be one of this node's own replicas, so replicating from it would form a cycle.
         FORMER_MASTER,
-        /// This node was the stream's master and asks the upstream to take over, for FAILOVER.
+        /// This node is a master that runs FAILOVER. Its PSYNC asks the other node to become the master.
         RESIGNING_MASTER
     }
 
@@ -35,7 +35,7 @@ public sealed interface LinkEvent {
     /// A line from the upstream, without CRLF. An empty line is a keepalive.
     record Line(String text) implements LinkEvent {}
 
-    /// The membership layer's decision on whether this node may replicate from the upstream.
+    /// The result of checking whether the upstream's epoch (election term) is recent enough to replicate from it.
     record Judged(boolean mayBeFollowed) implements LinkEvent {}
 
     /// The last byte of the snapshot has arrived.
@@ -49,7 +49,7 @@ public sealed interface LinkEvent {
 
     /// A command or snapshot from the upstream could not be applied.
     ///
-    /// @param what the failure, phrased to follow "this node"
+    /// @param what describes the failure; it is logged with the prefix "This node"
     record ApplyFailed(String what) implements LinkEvent {}
 
     /// The upstream has turned out to replicate from this node.

@@ -7,18 +7,20 @@ public enum LinkState {
     /// Disconnected, and waiting for the backoff to expire.
     CONNECT("connect"),
     CONNECTING("connecting"),
-    /// Waiting for the reply to the login between replica set members, which a standalone server rejects.
+    /// Waiting for the reply to the challenge-response AUTH that nodes of one replica set use. A standalone Redis
+    /// server replies with an error.
     AWAITING_LOGIN("handshake"),
     AWAITING_PONG("handshake"),
     AWAITING_AUTH("handshake"),
     AWAITING_PORT("handshake"),
     AWAITING_ADDRESS("handshake"),
     AWAITING_CAPABILITIES("handshake"),
-    /// Waiting for the reply to REPLCONF version, which is sent for Valkey after an aborted full sync.
+    /// Waiting for the reply to `REPLCONF version`. That command is sent only after a failed full sync, in case the
+    /// master is a Valkey server that needs it.
     AWAITING_VERSION("handshake"),
-    /// Waiting for the reply to REPLCONF replicaset.
+    /// Waiting for the reply to `REPLCONF replicaset`, with which this node has identified itself and its replica set.
     AWAITING_SET("handshake"),
-    /// Waiting for the membership layer to decide whether this node may replicate from the upstream.
+    /// Waiting for this node's failover logic to check that the upstream's epoch (election term) is not outdated.
     AWAITING_JUDGEMENT("handshake"),
     /// PSYNC was sent.
     AWAITING_VERDICT("handshake"),

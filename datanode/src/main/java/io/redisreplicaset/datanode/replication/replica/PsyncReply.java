@@ -26,7 +26,9 @@ sealed interface PsyncReply {
 
     record Refused() implements PsyncReply {}
 
-    /// @param wanted the form that the line should have had
+    /// A PSYNC reply that could not be parsed.
+    ///
+    /// @param wanted the expected syntax, such as `+CONTINUE <id>`
     record Malformed(String wanted) implements PsyncReply {}
 
     static PsyncReply parse(String line) {

@@ -66,8 +66,8 @@ public final class SnapshotReader {
         return count;
     }
 
-    /// The upstream sends nothing after the EOF mark until the replica's ACK, so only the end of the input can be the
-    /// mark.
+    /// Consumes part of an RDB that ends with a 40-byte EOF mark. Only the last 40 bytes received need checking,
+    /// because the master sends nothing after the mark until the replica's ACK.
     private int takeMarked(byte[] bytes, int from, int to, Sink sink) {
         int count = to - from;
         bytesRead += count;

@@ -28,16 +28,18 @@ public final class StreamReader {
         /// Runs one request.
         After run(Request request);
 
-        /// Reports applied bytes of the stream, contiguous with those of the previous call. A large transaction is
-        /// reported in consecutive calls after all of it has run.
+        /// Called, in order, with the raw bytes of the replicated commands that have been executed. A large
+        /// transaction is passed in several calls after its EXEC.
         ///
-        /// @return whether to continue; false if the link was closed
+        /// @return whether to continue; false if the replication link was closed
         boolean applied(byte[] bytes, int offset, int length);
 
-        /// Reports applied bytes for the start of a large transaction, or for a request with off-heap arguments.
+        /// Called with the raw bytes of executed commands that are not in a single array. That happens for
+        /// large transactions and large arguments.
         boolean applied(Chunks bytes);
 
-        /// Reports the single request that returned [After#COMPLETE_REPORT_NOW]. All earlier bytes have been reported.
+        /// Called with the raw bytes of one executed command that needs its own callback
+        /// ([After#COMPLETE_REPORT_NOW]). All earlier commands have already been passed to `applied`.
         default boolean appliedAlone(byte[] bytes, int offset, int length) {
             return applied(bytes, offset, length);
         }
@@ -49,15 +51,19 @@ public final class StreamReader {
         OPEN,
         /// No transaction is open, so everything up to and including this request counts as applied.
         COMPLETE,
-        /// No transaction is open, and this request must be reported as applied before the next one runs.
+        /// The command has run outside a transaction. Pass it to `appliedAlone` before running the next one,
+        /// instead of batching it with others.
         COMPLETE_REPORT_NOW,
-        /// Outside a transaction. The request controls the link, and its bytes are not part of the stream.
+        /// The command was a control message between master and replica, and does not count towards the
+        /// replication offset. Valid only outside a transaction.
         OUT_OF_BAND,
-        /// Stop executing. Earlier requests count as applied, but this one does not.
+        /// Stop processing the replication stream. The replication offset includes the earlier commands, but
+        /// not this one.
         STOP
     }
 
-    /// The limit on a buffered transaction or request plus the input after it: the maximum array length.
+    /// The most replication input that can be buffered while a command or transaction is incomplete. This is Java's
+    /// maximum array length.
     private static final int MAX_KEPT_BYTES = Integer.MAX_VALUE - 8;
 
     /// A buffer above this size is shrunk once it is mostly unused.
@@ -68,27 +74,30 @@ public final class StreamReader {
 
     private static final int QUEUED_COMMAND_FACTOR = 4;
 
-    /// An upstream may hold values larger than what this node's own clients may send.
+    /// The size limit for a replicated argument. It is as high as possible, because the master may allow larger
+    /// values than this node accepts from its own clients.
     private static final long MAX_BULK_BYTES = Integer.MAX_VALUE - 1024;
 
     private final RequestParser parser;
     private final LongConsumer reserveHeap;
 
-    /// Input not yet reported as applied: an open transaction, followed by an incomplete request.
+    /// Buffers replication input that cannot be applied yet: a MULTI block that lacks its EXEC, and any partly
+    /// received command.
     private byte[] kept = new byte[0];
 
     private int keptLength;
 
-    /// How much of [#kept] has been run, as part of an open transaction.
+    /// The number of bytes at the start of the [#kept] buffer whose commands are already queued in an unfinished MULTI.
     private int runLength;
 
     private int runEnd;
 
-    /// The earlier bytes of a large unfinished MULTI transaction, moved out of [#kept]. A single array would need
-    /// three times the transaction's size each time it grew.
+    /// Holds the start of a large unfinished MULTI transaction in chunks. Leaving it in the [#kept] array would
+    /// take three times its size whenever that array is doubled.
     private final Chunks setAside = new Chunks();
 
-    /// @param reserveHeap called with a byte count before a large request or transaction needs that much more heap
+    /// @param reserveHeap called before a large command or transaction is buffered, with the extra heap bytes that
+    ///     it needs
     public StreamReader(SharedBytes.Source largeArguments, LongConsumer reserveHeap) {
         this.reserveHeap = reserveHeap;
         parser = new RequestParser(largeArguments);
@@ -139,8 +148,8 @@ public final class StreamReader {
         }
     }
 
-    /// Reports replication stream bytes as applied: first the buffered start of a large transaction, then the given
-    /// range.
+    /// Passes the raw bytes of executed commands to `applier`. If the start of a large transaction was buffered
+    /// separately, that part goes first.
     private boolean reportApplied(Applier applier, byte[] buffer, int offset, int length) {
         boolean shouldContinue = setAside.isEmpty() || applier.applied(setAside);
         setAside.clear();
@@ -155,9 +164,10 @@ public final class StreamReader {
         }
     }
 
-    /// Runs the requests in `buffer[at, to)`. Those between `reported` and `at` have already run.
+    /// Executes the commands in `buffer[at, to)`, and passes their raw bytes to `applier`. The bytes from
+    /// `reported` to `at` hold an unfinished transaction from an earlier call.
     ///
-    /// @return the end of the bytes reported as applied, or -1 if all input must be discarded
+    /// @return the buffer position up to which commands are fully applied, or -1 if all input must be discarded
     private int run(byte[] buffer, int reported, int at, int to, Applier applier) {
         int reportedTo = reported;
         int completeEnd = reported;
@@ -217,8 +227,8 @@ public final class StreamReader {
         return completeEnd;
     }
 
-    /// Reports a request with off-heap arguments as applied, or buffers it if a transaction is open. Its bytes are
-    /// not contiguous in the input buffer.
+    /// Passes an executed command with large arguments to `applier`. Those arguments are stored off-heap, so the
+    /// command's bytes must be reassembled. Inside a transaction, they are held until EXEC.
     ///
     /// @return false if processing must stop
     private boolean passOffHeapRequest(Applier applier, After after) {
@@ -237,8 +247,8 @@ public final class StreamReader {
         };
     }
 
-    /// Stops executing, but first reports the requests that have run. Otherwise they would be applied again after a
-    /// reconnect.
+    /// Stops processing the replication stream. Commands that have already run are first added to the replication
+    /// offset, or they would run again after a reconnect.
     private void stop(Applier applier, byte[] buffer, int reportedTo, int completeEnd) {
         if (completeEnd > reportedTo) {
             boolean _ = reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
@@ -262,7 +272,8 @@ public final class StreamReader {
         }
         if (needed > kept.length) {
             long missing = parser.bytesMissing(keptLength - runLength);
-            // Double the buffer, but cap it at a large argument's length plus some slack for the input after it.
+            // Double the buffer, but do not grow it much beyond what the current argument needs. Leave some extra space
+            // for the input that follows.
             long wanted = Math.min(
                     kept.length * 2L,
                     keptLength + missing + Math.max(KEPT_BUFFER_BYTES / 2, keptLength / GROWTH_DIVISOR));

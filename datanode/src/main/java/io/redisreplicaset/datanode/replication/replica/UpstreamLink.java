@@ -20,11 +20,13 @@ public final class UpstreamLink {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NEVER = Long.MIN_VALUE;
 
-    /// How long a link may stay silent after its upstream is reachable again. Longer than the keepalive interval before
-    /// a snapshot, so that a full sync survives a master that was only frozen.
+    /// How long to wait for replication data, once an unreachable master answers again, before reconnecting. This
+    /// exceeds the master's keepalive interval, so a full sync is not aborted just because the master was briefly
+    /// frozen.
     static final long RESUME_NANOS = 2 * NANOS_PER_SECOND;
 
-    /// The upstream's latest response to a sync attempt. A lost connection does not count as a response.
+    /// Whether the upstream accepted or refused this replica's latest request to sync. Losing the connection does
+    /// not change the value.
     public enum Answer {
         NONE_YET,
         ACCEPTED,
@@ -99,19 +101,19 @@ public final class UpstreamLink {
 /// reachable until then, so that time must not count toward a failover.
 public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNanos); return transferUntilNanos == NEVER ? waiting : Math.min(waiting, nowNanos - transferUntilNanos); }
 
-    /// Describes the last failure to apply the upstream's data, as a sentence without its subject "This node";
-    /// empty for none. Cleared after ten minutes of replication without a failure, or when this node becomes
-    /// master.
+    /// Why replicated data last failed to apply; empty if there was no failure. Callers prefix the text with "This
+    /// node". It is cleared after ten minutes of healthy replication, or when this node becomes master.
     public String failure() {
         return failures.last();
     }
 
-    /// Clears apply failures when this node becomes master, since it no longer replicates.
+    /// Forgets earlier failures to apply replicated data. Called when this node becomes master.
     public void forgetFailures() {
         failures.reset();
     }
 
-    /// The time of the next reconnect, at which [LinkEvent.Tick] must be sent without waiting for the periodic timer.
+    /// When the next reconnect is due. The caller must send a [LinkEvent.Tick] at that time, in addition to the
+    /// periodic ones.
     public long retryAtNanos() {
         return state == LinkState.CONNECT ? retryAtNanos : Long.MAX_VALUE;
     }
@@ -121,9 +123,9 @@ public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNan
         lastReceivedNanos = nowNanos;
     }
 
-    /// The upstream answers on another connection again, after it was unreachable from `lostAtNanos`. If this link
-    /// has received nothing since then, it is reopened unless bytes arrive within [#RESUME_NANOS]: TCP's backoff
-    /// could keep it silent until `repl-timeout`.
+    /// Called when the upstream answers heartbeats again, after being unreachable since `lostAtNanos`. If the
+    /// replication connection stays silent for another [#RESUME_NANOS], it is reopened. Otherwise TCP's
+    /// retransmission backoff could stall it until `repl-timeout`.
     public void upstreamIsBack(long lostAtNanos, long nowNanos) {
         if (state == LinkState.CONNECTING || lastReceivedNanos < lostAtNanos) {
             upstreamBackAtNanos = nowNanos;

@@ -11,17 +11,18 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Hands a client's session off to the next master in a switchover. The method depends on how the client reached this
-/// master.
+/// Keeps a client connected during a switchover, by moving its session to the new master and proxying its requests
+/// there. How this works depends on how the client reached this node.
 final class SessionHandoff {
     private enum Origin {
-        /// The client connected to this specific node through `port`, so a switchover does not move it to the
-        /// next master.
+        /// The client chose this specific node, by connecting to its regular Redis port. It stays here when the
+        /// master changes.
         OWN_PORT,
-        /// The client connected to this node's `replicaset-master-port`, so after a switchover this node
-        /// proxies it to the next master.
+        /// The client connected to `replicaset-master-port`, which always leads to the current master. After a
+        /// switchover, this node forwards its requests to the new master.
         MASTER_PORT,
-        /// The client is proxied by another node. It is returned to that node, which proxies it to the next master.
+        /// The client is connected to another node, which forwards its requests here. After a switchover, that
+        /// node forwards them to the new master instead.
         OTHER_NODE
     }
 
@@ -30,7 +31,7 @@ final class SessionHandoff {
     private Origin origin = Origin.OWN_PORT;
     private byte @Nullable [] arriving;
 
-    /// @param port empty on a standalone node
+    /// @param port the listener that forwards clients to the current master; empty on a standalone node
     SessionHandoff(Engine engine, Optional<MasterPort> port) {
         this.engine = engine;
         this.port = port;
@@ -42,13 +43,14 @@ final class SessionHandoff {
         return handoff;
     }
 
-    /// Stores the serialized session of a client that another node is about to proxy here with `REPLICASET CARRY`.
+    /// Stores a client's serialized session state. Another node sends it with `REPLICASET CARRY`, before it starts
+    /// to forward that client's requests here.
     void acceptState(byte[] state) {
         arriving = state;
     }
 
-    /// Turns the connection into a proxied client's session, once the reply to the proxy node's `REPLICASET CARRY`
-    /// is written. All later output is framed and meant for that client.
+    /// Restores a client session that another node has sent with `REPLICASET CARRY`, after that command's reply is
+    /// written. All later output is wrapped in frames, which that node relays to the client.
     void endOfBurst(@Nullable ChannelHandlerContext ctx, Client client) {
         byte[] state = arriving;
         if (state == null || ctx == null || !ctx.channel().isActive()) {
@@ -59,7 +61,8 @@ final class SessionHandoff {
         try {
             ctx.pipeline().addBefore(ctx.name(), null, new ProxyFrame.Writer());
         } catch (NoSuchElementException _) {
-            // One of the `io-threads` has closed the connection just now, and emptied its pipeline.
+            // An I/O thread has just closed the connection and removed its Netty handlers, so there is nothing left to
+            // do.
             return;
         }
         engine.receive(client, state);
@@ -69,7 +72,8 @@ final class SessionHandoff {
         return origin != Origin.OWN_PORT;
     }
 
-    /// Detaches the connection from its session to hand it off. Releases `unexecuted`, the requests not yet executed.
+    /// Detaches the client's connection from its local session, so that the client can continue on the new master.
+    /// Releases the buffer `unexecuted`, which holds the requests that have not run yet.
     void handOff(ChannelHandlerContext ctx, byte[] state, ByteBuf unexecuted) {
         HandoffBuffer buffer = new HandoffBuffer(engine.clients().queryBufferBudget());
         if (!buffer.add(unexecuted)

@@ -30,12 +30,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The event loop that keeps a replica set member reachable while its main thread is busy. It never waits for the main
-/// thread.
+/// A second event loop that answers the operator and other nodes while the main thread is busy. It never waits for the
+/// main thread.
 ///
-/// It accepts the connections of `port`, and owns the sockets of the operator and of incoming heartbeats
-/// ([ControlConnection]). All other sockets belong to their home loop (the main loop or an I/O thread), so it adds no
-/// cost for clients.
+/// It accepts all connections on the Redis port, but keeps only the control connections: the operator's and incoming
+/// heartbeats ([ControlConnection]). A client socket goes to its "home loop" (the main loop or an I/O thread), so
+/// clients pay no extra cost.
 ///
 /// ```
 ///   accepted --main thread is free--> home loop --first bytes of a control connection--> this loop
@@ -47,12 +47,12 @@ final class StandbyLoop {
     /// Accepting pauses while this many accepted connections are not yet registered with an event loop.
     private static final int MAX_ARRIVALS = 256;
 
-    /// Limits the connections that were accepted while the main thread is busy and still wait for it. At the limit,
-    /// the oldest unauthenticated one is closed.
+    /// The maximum number of new connections that may wait for a busy main thread. At the limit, the oldest
+    /// unauthenticated one is closed.
     private static final int MAX_WAITING_CONNECTIONS = 1024;
 
-    /// The minimum age at which a connection waiting for the main thread may be closed to admit a new one. A burst
-    /// of connections thus survives a short delay.
+    /// A connection may wait at least this long for the main thread before it is closed to admit a newer one. A
+    /// short delay therefore drops no connections, even if many arrive at once.
     private static final long MIN_STAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long TICK_MILLIS = 50;
@@ -65,7 +65,8 @@ final class StandbyLoop {
         final long cameNanos;
         boolean isLoggedIn;
 
-        /// Continues setting up this connection once the main thread is free. Null during the TLS handshake.
+        /// The callback that finishes setting up this connection when the main thread is no longer busy. Null
+        /// during the TLS handshake.
         @Nullable
         Runnable resume;
 
@@ -80,8 +81,8 @@ final class StandbyLoop {
     private final EventLoop loop;
     private final AtomicLong heldBytes = new AtomicLong();
 
-    /// Accepted connections without an event loop. Drained by the main thread, or by the standby thread while the main
-    /// thread is busy.
+    /// Accepted connections that are not yet registered with an event loop. The main thread normally registers
+    /// them. While it is busy, this class's thread does.
     private final Queue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
     private final Map<Channel, WaitingConnection> waitingConnections = new LinkedHashMap<>();
@@ -118,15 +119,18 @@ final class StandbyLoop {
         return sessions.get();
     }
 
-    /// Creates a buffer for input that waits for the main thread. All such buffers share one memory limit. Thread-safe.
+    /// Creates a buffer that holds a connection's input until the main thread can process it. All these buffers
+    /// share one memory limit. Thread-safe.
     HeldInput newInput() {
         return new HeldInput(heldBytes);
     }
 
     // ------------------------------------------------------------------ new connections
 
-    /// @param prepare sets an accepted channel up, and returns the loop that serves it if it is a client's
-    /// @return the handler of a listening socket
+    /// Creates the Netty handler that accepts new connections.
+    ///
+    /// @param prepare configures an accepted channel, and returns the event loop to use if it is an ordinary client
+    /// @return the handler to install on a listening socket
     ChannelHandler acceptor(Function<Channel, EventLoop> prepare) {
         return new ChannelInboundHandlerAdapter() {
             @Override
@@ -201,8 +205,8 @@ final class StandbyLoop {
         }
     }
 
-    /// Runs `resume` on this loop once the main thread is free, or immediately if the channel is not waiting for it. A
-    /// later call for the same channel replaces the callback.
+    /// Runs `resume` on this event loop when the main thread is no longer busy. If the channel is not among the
+    /// waiting connections, `resume` runs immediately. A second call for the same channel replaces the callback.
     void whenMainIsBack(Channel channel, Runnable resume) {
         WaitingConnection waitingConnection = waitingConnections.get(channel);
         if (waitingConnection == null) {
@@ -257,7 +261,7 @@ final class StandbyLoop {
         wasBusy = isBusy;
     }
 
-    /// Handles an exception on a connection that has no session. Any thread may call it.
+    /// Closes a connection that threw an exception and has no client session to handle it. Thread-safe.
     void failed(ChannelHandlerContext ctx, Throwable cause) {
         ChannelActions.close(ctx);
         if (!(cause instanceof IOException || cause instanceof OutOfMemoryError)) {

@@ -37,7 +37,8 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
     /// The chunk size for socket writes, so that a large value is never buffered in full.
     private static final int PART_BYTES = 64 * 1024;
 
-    /// The reply buffer's limit: one socket read plus a preceding partial reply.
+    /// The maximum size of the reply buffer. It fits one socket read, plus an incomplete reply left from the
+    /// previous read.
     private static final int MAX_ANSWER_BYTES = MainEventLoop.READ_BYTES + 2 * RespLimits.MAX_LINE_BYTES;
 
     /// The pool key: target address and credentials. A client thus never reuses a connection authenticated with another
@@ -50,8 +51,8 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
 
     /// Notified when the connection closes.
     interface Listener {
-        /// @param unserved a transfer to retry, because the target had already closed the idle connection; null for
-        ///     none
+        /// @param unserved the MIGRATE to retry on a new connection, because the target server had already
+        ///     closed this pooled one; null if there is nothing to retry
         void closed(MigrateConnection link, @Nullable KeyMigration unserved);
     }
 
@@ -172,7 +173,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
             try {
                 part = ctx.alloc().directBuffer(PART_BYTES, PART_BYTES);
             } catch (OutOfMemoryError _) {
-                fail(Failure.WRITING); // other connections' output has used up the direct buffers
+                fail(Failure.WRITING); // out of direct memory, which other connections' output is using
                 return;
             }
             while (nextKey < present.size() && part.isWritable()) {
@@ -234,7 +235,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
                 sendKeys(ctx, present);
             }
         } else if (present.answers() >= nextKey) {
-            fail(Failure.READING); // an answer for a key that was not sent
+            fail(Failure.READING); // the target sent more replies than it was sent keys
         } else {
             present.answered(error);
             if (present.isOver()) {

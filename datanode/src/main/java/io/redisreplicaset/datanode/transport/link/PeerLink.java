@@ -208,9 +208,11 @@ final class PeerLink {
             }
         }
 
-        /// Pipelines this node's login proof with the first heartbeat. If the login is rejected, so is the heartbeat.
+        /// Answers the peer's authentication challenge, and sends the first heartbeat without waiting for the
+        /// result. If the peer rejects the login, it rejects the heartbeat too.
         ///
-        /// @param proof empty if the peer failed to prove its membership, in which case nothing more is sent
+        /// @param proof the login command; empty if the peer itself failed to authenticate, which closes the
+        ///     connection
         private void logIn(ChannelHandlerContext ctx, Optional<List<String>> proof) {
             if (proof.isEmpty()) {
                 ChannelActions.close(ctx);

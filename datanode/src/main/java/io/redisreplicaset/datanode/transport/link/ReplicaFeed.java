@@ -62,7 +62,7 @@ public final class ReplicaFeed implements ReplicaOutput {
     @Override
     public void delaysSmallPackets(boolean wanted) {
         if (context.channel() instanceof SocketChannel socket) {
-            // Run on the socket's event loop, so that it cannot be closed between the check and the call.
+            // Run on the socket's event loop, so that the socket cannot close between `isOpen` and `setOption`.
             socket.eventLoop().execute(() -> {
                 if (socket.isOpen()) {
                     socket.config().setOption(ChannelOption.TCP_NODELAY, !wanted);

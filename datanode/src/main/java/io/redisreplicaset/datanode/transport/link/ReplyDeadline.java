@@ -8,7 +8,8 @@ final class ReplyDeadline {
     private long checkedAtNanos;
     private long waitedNanos;
 
-    /// @param periodNanos how often [#isExceeded] is called while the process runs
+    /// @param periodNanos the normal interval between calls to [#isExceeded]; any extra time counts as a pause of
+    ///     this process
     ReplyDeadline(long timeoutNanos, long periodNanos) {
         this.timeoutNanos = timeoutNanos;
         this.periodNanos = periodNanos;

@@ -33,11 +33,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A Sentinel's connections to servers and other Sentinels, keyed by ids from `SentinelMachine`.
+/// A Sentinel's connections to Redis servers and to other Sentinels. `SentinelMachine` assigns each connection a
+/// numeric id.
 public final class SentinelLinks {
     private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
-    /// A peer that replies without reading is disconnected when unsent output exceeds this size.
+    /// A connection is closed when its unsent output exceeds this size. This guards against a peer that keeps
+    /// replying but never reads.
     private static final int MAX_UNSENT_BYTES = 1024 * 1024;
 
     private final MainEventLoop mainLoop;
@@ -48,7 +50,8 @@ public final class SentinelLinks {
     private final SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
     private final RespWriter scratch = new RespWriter(512);
 
-    /// @param machine supplies the state machine with its clock updated; called for each event
+    /// @param machine returns the Sentinel state machine after setting its clock to the current time; called for
+    ///     each network event
     public SentinelLinks(MainEventLoop mainLoop, Settings settings, Supplier<SentinelMachine> machine) {
         this.mainLoop = mainLoop;
         this.settings = settings;

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 
-/// Connects to an external replication source, using the source's TLS settings and never the replica set's.
+/// Connects to the external Redis server whose data is being imported. Uses the TLS settings configured for that
+/// server, never the replica set's own.
 public final class SourceNetwork implements SourcePorts.Network {
     private final MainEventLoop mainLoop;
     private final Settings settings;
@@ -72,8 +73,8 @@ public final class SourceNetwork implements SourcePorts.Network {
             }
         }
 
-        /// Splits decrypted data into chunks. Several TLS records may arrive together, but the next handler accepts at
-        /// most one read's size.
+        /// Passes decrypted data on in chunks of at most `READ_BYTES`, the most that the next handler accepts.
+        /// Several TLS records that arrive together can exceed that size.
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             ByteBuf bytes = (ByteBuf) message;

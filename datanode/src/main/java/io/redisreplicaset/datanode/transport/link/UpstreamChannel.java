@@ -51,7 +51,9 @@ final class UpstreamChannel implements UpstreamConnection, MainEventLoop.Unflush
 
     /// Creates the socket, with TLS if configured.
     interface Sockets {
-        /// @param failed receives the reason if the connection can't be opened
+        /// Creates a socket that is not connected yet.
+        ///
+        /// @param failed called with the error message if the connection cannot be opened
         Channel make(Consumer<String> failed);
     }
 
@@ -224,7 +226,8 @@ final class UpstreamChannel implements UpstreamConnection, MainEventLoop.Unflush
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             try {
-                // The input always fits: the receive buffer has the same size as the scratch array.
+                // The received bytes always fit into `scratch`, because one socket read is limited to that array's
+                // size.
                 byte[] scratch = mainLoop.scratch();
                 int count = bytes.readableBytes();
                 bytes.readBytes(scratch, 0, count);

@@ -40,21 +40,22 @@ public final class AnnotationCommands {
         this.metrics = metrics;
     }
 
-    /// Reads the switchover annotation. Call before the coordinator runs with these annotations.
+    /// Reads the annotation that requests a switchover. Call this before the failover logic acts on the annotation.
     ///
     /// @param now monotonic time
     public void observe(RedisReplicaSet set, Instant now) {
         switchover = switchover.seen(annotation(set, IntentReader.SWITCHOVER_TO), now);
     }
 
-    /// Receives the reason of each Event that the coordinator emits, to detect a failed switchover.
+    /// Called for each Event from the failover logic, to notice when a requested switchover has failed.
     public void onEvent(Reason reason) {
         if (reason == Reason.SWITCHOVER_FAILED) {
             switchover = switchover.failed();
         }
     }
 
-    /// Reports and removes invalid command annotations, which the coordinator ignores anyway. Thread-safe.
+    /// Removes invalid switchover and allow-data-loss annotations, and emits an Event for each. They would have no
+    /// effect anyway. Thread-safe.
     ///
     /// @return an error message for each removal that the API server rejected
     public List<String> removeInvalid(RedisReplicaSet set) {
@@ -71,10 +72,10 @@ public final class AnnotationCommands {
         return refusals;
     }
 
-    /// Removes the annotations of finished commands.
+    /// Removes one-shot request annotations, such as a switchover request, once they have finished.
     ///
-    /// @param set the resource with the annotations that the coordinator acted on
-    /// @param status the status after the coordinator ran
+    /// @param set the resource with the annotations that the failover logic acted on
+    /// @param status the status after the failover logic ran
     /// @param now monotonic time
     public void removeFinished(RedisReplicaSet set, RedisReplicaSetStatus status, Instant now) {
         switch (switchover.judge(status, now)) {
@@ -107,8 +108,8 @@ public final class AnnotationCommands {
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
     }
 
-    /// Removes the annotation only if its value is unchanged, since a new value is a new command. A rejection does not
-    /// fail the reconcile.
+    /// Removes a request annotation, unless the user has changed its value to make a new request. If the API server
+    /// rejects the removal, the reconcile continues.
     public void remove(RedisReplicaSet set, String annotation) {
         tryToRemove(set, annotation).ifPresent(why -> refusedRemovals.put(annotation, why));
     }

@@ -36,7 +36,8 @@ public final class SnapshotCommand {
     private final Runnable wake;
     private volatile @Nullable Job job;
 
-    /// One snapshot request. Kept until the cache shows the annotation removed, so that it does not run twice.
+    /// One request for a VolumeSnapshot. It is remembered until the informer cache shows that the request
+    /// annotation is gone, so that the snapshot is not taken twice.
     private static final class Job {
         final String name;
         volatile @Nullable Thread thread;

@@ -23,13 +23,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reconciles replication from an external server (`spec.source`) using its Secrets and annotations. Confined to the
-/// reconcile thread.
+/// Manages replication from the external Redis server in `spec.source`. Reads that server's credentials from Secrets,
+/// and the user's requests from annotations. Call only from the reconcile thread.
 public final class SourceReconciler {
     /// The maximum age of the cached Secrets: just under the one-minute reconcile interval of an idle set.
     private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
 
-    /// Reread sooner while replication from the source fails, because the user may be fixing a Secret.
+    /// How often the external server's Secrets are reread while replication from it fails. The interval is short
+    /// because the user may be fixing a Secret.
     private static final Duration REREAD_FAILING_AFTER = Duration.ofSeconds(5);
 
     private final NamedSecrets secrets;
@@ -38,7 +39,8 @@ public final class SourceReconciler {
     private @Nullable Reading last;
     private boolean isFailing;
 
-    /// The annotations that were set while the spec was valid, and are still present.
+    /// The annotations to act on. Any that the user adds while the spec is invalid are left out until it is valid
+    /// again.
     private Map<String, String> annotations = Map.of();
 
     private record Reading(SourceSpec source, SourceAccess access, Instant at) {}
@@ -49,24 +51,25 @@ public final class SourceReconciler {
         this.sourceSync = new SourceSync(runtime, clock);
     }
 
-    /// Returns when the source next needs a reconcile, capped at `latest`.
+    /// Returns when replication from the external server must next be checked, but no later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         Instant reread = clock.instant().plus(REREAD_FAILING_AFTER);
         return sourceSync.nextReconcile(isFailing && reread.isBefore(latest) ? reread : latest);
     }
 
-    /// Runs one reconcile of the replication from the external server.
+    /// Runs one reconcile of the replication from the external Redis server.
     ///
-    /// @param judged the set with its last valid spec
-    /// @param stored the set as read uncached, because a cache may still show a removed command annotation
-    /// @param isRefused whether the stored spec is invalid. New command annotations then wait, since they may be
-    ///     meant for the source in that spec
+    /// @param judged the resource with its last valid spec
+    /// @param stored the resource read directly from the API server, because a cache may still show a removed
+    ///     annotation
+    /// @param isRefused whether the current spec is invalid. New request annotations are then postponed, because
+    ///     they may be meant for a different server named in that spec
     public SourceSync.Result reconcile(
             RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
         long generation = judged.getMetadata().getGeneration();
         if (!isRefused && stored.getMetadata().getGeneration() != generation) {
-            // Skip this reconcile: the spec has changed since it was validated, and the command annotations may refer
-            // to the new one.
+            // The spec has changed since it was validated, so wait for the next reconcile. Otherwise an annotation
+            // meant for the new spec could be applied to the old one.
             return SourceSync.Result.NOTHING;
         }
         SourceStatus before = stored.getStatus().source();

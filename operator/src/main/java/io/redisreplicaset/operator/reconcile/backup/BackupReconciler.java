@@ -50,7 +50,7 @@ import java.util.function.BooleanSupplier;
 public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup> {
     private static final Duration FAST_POLL = Duration.ofSeconds(1);
 
-    /// The poll interval for a backup that has been in its phase for longer than this interval.
+    /// The poll interval for a long-running backup. It applies once the backup has spent this long in one phase.
     private static final Duration SLOW_POLL = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
@@ -134,8 +134,8 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         return !(step instanceof BackupStep.Rest);
     }
 
-    /// Writes the result annotation before the final status, so that a completed backup has it. An API error does not
-    /// block the status update: the next reconcile retries and reports it.
+    /// Saves the backup's result in an annotation before the status marks the backup as completed. An API error is
+    /// ignored so that the status is still written; the next reconcile retries and reports it.
     private RedisReplicaSetBackup tryToRecordResult(RedisReplicaSetBackup backup, BackupStatus status) {
         try {
             return recordResult(backup, status);
@@ -144,8 +144,8 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         }
     }
 
-    /// Patches the result annotation, conditional on the resourceVersion. After a conflict the informer delivers the
-    /// newer version.
+    /// Saves the backup's result in an annotation. A resourceVersion conflict is ignored, because the newer version
+    /// triggers another reconcile.
     private RedisReplicaSetBackup recordResult(RedisReplicaSetBackup backup, BackupStatus status) {
         Optional<String> result = BackupResult.missing(backup, status);
         if (result.isEmpty()) {

@@ -51,7 +51,8 @@ public final class BackupScheduleReconciler {
         List<RedisReplicaSetBackup> backups = backupCache.of(set);
         try {
             schedule(policy).flatMap(times -> times.due(set, backups, now)).ifPresent(this::create);
-            // Expire one backup per reconcile, since a failover may be waiting. The write triggers the next reconcile.
+            // Expire only one backup per reconcile, so that a long series of API writes cannot delay a failover. This
+            // write triggers another reconcile, which expires the next.
             unneeded(set, Retention.surplus(set, backups)).ifPresent(backup -> expire(backup, now));
             outcome.end(List.of());
         } catch (KubernetesClientException refused) {

@@ -39,8 +39,8 @@ public final class RestoreReconciler {
                 set, status, name -> backupCache.named(set.getMetadata().getNamespace(), name));
     }
 
-    /// Returns why no pod may be created yet. Also deletes the first pod if its restore source no longer matches the
-    /// spec.
+    /// Returns why the backup to restore is not available yet, in which case no pod may be created. Also deletes
+    /// the first pod if it is restoring a backup that the spec no longer names.
     public Optional<String> obstacle(RedisReplicaSet set) {
         if (set.getStatus().rootEpoch() > 0) {
             return Optional.empty();

@@ -59,8 +59,8 @@ public record KubernetesNode(
         return Optional.ofNullable(labels.get(ZONE_LABEL));
     }
 
-    /// Returns why a pod would no longer be scheduled on this node. Drains, autoscalers, spot reclaim handlers and
-    /// maintenance handlers all start with a cordon or taint, so no list of known taints is needed.
+    /// Returns a message if this node is cordoned, or has a taint that the pod does not tolerate. Any such taint
+    /// counts, so drains, autoscalers, spot reclaims and maintenance are detected without a list of known taints.
     public Optional<String> whyLeaving(List<Toleration> tolerations) {
         return isCordoned
                 ? Optional.of(name + " is cordoned")

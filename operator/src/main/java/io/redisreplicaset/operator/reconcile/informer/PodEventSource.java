@@ -8,8 +8,8 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.function.Consumer;
 
-/// The informer for the pods of all replica sets, selected by label. A change triggers a reconcile and also notifies
-/// the running coordinator directly, so that a failover in progress need not wait for the next reconcile.
+/// The informer for the pods of all replica sets, selected by label. A pod change triggers a reconcile. It also wakes
+/// the failover logic directly, so that a failover in progress need not wait for that reconcile.
 public final class PodEventSource extends InformerEventSource<Pod, RedisReplicaSet> {
     private final PodWriteCache overlay;
     private final Consumer<ResourceID> listener;

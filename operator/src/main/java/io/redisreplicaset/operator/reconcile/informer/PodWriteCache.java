@@ -48,9 +48,10 @@ public final class PodWriteCache {
         }
     }
 
-    /// Returns the cached pods of one namespace overlaid with newer writes, plus created pods that are not cached yet.
+    /// Returns the informer's pods of one namespace, updated with this operator's recent writes. Includes new pods
+    /// that the informer has not seen yet.
     ///
-    /// @param namePrefix selects which uncached pods to include
+    /// @param namePrefix such new pods are included only if their names start with this
     public synchronized List<Pod> over(List<Pod> cached, String namespace, String namePrefix) {
         Instant oldest = clock.instant().minus(LIFETIME);
         written.values().removeIf(mine -> mine.at().isBefore(oldest));

@@ -60,7 +60,8 @@ public final class SetEventSources {
     }
 
     private Stream<ResourceID> setsOn(String host) {
-        // Before the pod informer starts there is nothing to notify: every set's first reconcile is still to come.
+        // Return nothing until the pod informer has started. No change is missed, because every replica set is
+        // reconciled after startup anyway.
         return pods.isRunning()
                 ? pods.list(pod -> host.equals(pod.getSpec().getNodeName()))
                         .flatMap(pod -> setOf(pod).stream())
@@ -103,7 +104,7 @@ public final class SetEventSources {
                         before.getMetadata().getAnnotations());
     }
 
-    /// The set that an object belongs to, by its label alone.
+    /// Returns the RedisReplicaSet named in the object's label, if any. Owner references are not checked.
     static Set<ResourceID> setOf(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         String set = labels == null ? null : labels.get(Labels.SET);

@@ -33,8 +33,8 @@ public final class BackgroundApiWrite {
     private List<String> refusals = List.of();
     private Instant retryAt = Instant.MIN;
 
-    /// @param outcome receives the start and the errors of each attempt
-    /// @param wake called when work finishes after the reconcile stopped waiting for it
+    /// @param outcome tracks each write, to report errors and hangs
+    /// @param wake requests a reconcile; called if a write finishes after the reconcile has stopped waiting for it
     public BackgroundApiWrite(InstantSource clock, Obstacles.Source outcome, Runnable wake) {
         this.clock = clock;
         this.outcome = outcome;
@@ -70,7 +70,8 @@ public final class BackgroundApiWrite {
         }
     }
 
-    /// Runs the work on the calling thread, for a set that has no master to protect yet. Exceptions propagate.
+    /// Runs the writes on the calling thread, and lets exceptions propagate. For a new replica set, which has no
+    /// master yet and so no failover that could be delayed.
     public void runNow(RedisReplicaSet set, Supplier<List<String>> work) {
         List<String> refused = work.get();
         synchronized (this) {
@@ -105,7 +106,10 @@ public final class BackgroundApiWrite {
         }
     }
 
-    /// @return whether a new reconcile is needed, because the last one stopped waiting or the status is out of date
+    /// Records the result of the finished writes.
+    ///
+    /// @return whether another reconcile is needed: the last one did not wait for this result, or the errors to
+    ///     show in the status have changed
     private synchronized boolean end(List<String> refused) {
         Instant now = clock.instant();
         boolean hasChanged = outcome.record(refused);
@@ -116,7 +120,7 @@ public final class BackgroundApiWrite {
         return wakesAtEnd || hasChanged;
     }
 
-    /// Whether an attempt for this spec generation has finished, successfully or not.
+    /// Whether the writes have run at least once for the resource's current `metadata.generation`, successfully or not.
     public synchronized boolean hasTried(RedisReplicaSet set) {
         return endedFor != null
                 && Objects.equals(

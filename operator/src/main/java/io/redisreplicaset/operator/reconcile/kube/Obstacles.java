@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Everything that currently fails or hangs for one set. Each kind of work reports its latest outcome through a
-/// [Source]; this class turns that into Events, and the status is written from [#current]. Any thread may call.
+/// Tracks which operations currently fail or hang for one replica set. Each operation, such as updating pods, reports
+/// its result through a [Source]. Failures are emitted as Events, and [#current] lists them for the status.
+/// Thread-safe.
 public final class Obstacles {
     /// An operation that has run for this long is reported as hung, in the status and in an Event.
     static final Duration SLOW = Duration.ofSeconds(5);
@@ -56,10 +57,10 @@ public final class Obstacles {
             }
         }
 
-        /// Records a finished run's errors like [#end], but requests no reconcile, because the caller writes
-        /// the status next.
+        /// Records the errors of the operation that just finished. Unlike [#end], it requests no reconcile,
+        /// because the caller is about to write the status itself.
         ///
-        /// @return whether the reported failures changed
+        /// @return whether the errors differ from the previous ones
         public boolean record(List<String> messages) {
             List<Obstacle> latest = messages.stream().map(Obstacle::of).toList();
             latest.forEach(obstacle -> emit.accept(obstacle.message()));
@@ -89,7 +90,8 @@ public final class Obstacles {
         return sources.computeIfAbsent(work, Source::new);
     }
 
-    /// Returns all current failures. Also emits Events for hung operations, which never reach `end` to emit their own.
+    /// Returns all current failures. Also emits an Event for each operation that hangs, since Events are otherwise
+    /// emitted only when an operation finishes.
     public synchronized List<Obstacle> current() {
         Instant now = clock.instant();
         List<Obstacle> all = new ArrayList<>();
@@ -111,7 +113,7 @@ public final class Obstacles {
         }
     }
 
-    /// Returns when a running operation will next count as hung, capped at `latest`.
+    /// Returns the next time at which a running operation must be reported as hung, but no later than `latest`.
     public synchronized Instant nextReconcileAt(Instant latest) {
         return sources.values().stream()
                 .flatMap(source -> source.slowAt.stream())

@@ -20,8 +20,8 @@ public final class OwnerChecks {
         }
     }
 
-    /// Throws if the set does not own the object. A leftover of a deleted set with the same name is garbage-collected,
-    /// and then re-created.
+    /// Throws if the object is not owned by the replica set with this UID. If it was left by a deleted replica set
+    /// of the same name, Kubernetes garbage-collects it and a later reconcile creates it again.
     public static void refuseForeign(HasMetadata object, String setUid) {
         boolean isOurs = object.getMetadata().getOwnerReferences().stream()
                 .map(OwnerReference::getUid)

@@ -38,14 +38,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Replaces members on lost Kubernetes nodes, moves members apart, and reports both. The decisions are made in the
-/// package `placement`. Owned by the thread that reconciles the set.
+/// Replaces pods on failed Kubernetes nodes, spreads out pods that share a node or zone, and reports both. The
+/// decisions are made in the package `placement`. Call only from the reconcile thread.
 public final class PlacementReconciler {
     /// The revision label given to a pod that should move to another Kubernetes node. It matches no spec, so the
     /// rolling update replaces the pod with its usual safety checks.
     private static final String MOVING = "moving";
 
-    /// How long a Kubernetes node must have been ready before a member is moved to it.
+    /// How long a Kubernetes node must have been ready before a pod is moved to it.
     private static final Duration MIN_HOST_READY_TIME = Duration.ofSeconds(15);
 
     private final OperatorEnvironment env;
@@ -128,8 +128,8 @@ public final class PlacementReconciler {
                 > 1;
     }
 
-    /// Whether a pod on a lost Kubernetes node responds again before it was deleted. The replacement of its PVC is
-    /// then cancelled.
+    /// Whether a pod that was about to be replaced, because its Kubernetes node failed, is responding again. If so,
+    /// it keeps its PVC.
     private static boolean hasReturned(Pod pod, ClusterView view) {
         return !pod.isMarkedForDeletion()
                 && !MOVING.equals(pod.getMetadata().getLabels().get(Labels.REVISION))
@@ -185,8 +185,8 @@ public final class PlacementReconciler {
                 .forEach(wait -> findings.put(wait.message(), Reason.KUBERNETES_NODE_LOST));
         faultTolerance
                 .filter(condition -> condition.reason().equals(Reason.VOTERS_CONCENTRATED.word()))
-                // Warn about co-located pods only in phase Running. The message lists them, so scaling would emit an
-                // Event at every step.
+                // Warn about pods that share a node or zone only in the phase Running. The message names the pods, so
+                // during scaling it would keep changing and emit a new Event each time.
                 .filter(condition -> phase == Phase.RUNNING || reported.contains(condition.message()))
                 .ifPresent(condition -> findings.put(condition.message(), Reason.VOTERS_CONCENTRATED));
         findings.forEach((message, reason) -> {
@@ -210,8 +210,9 @@ public final class PlacementReconciler {
                 decision.message() + pvc.map(PlacementReconciler::keeping).orElse(". Its pod is replaced"));
     }
 
-    /// Marks a pod as outdated, so that the rolling update reschedules it. The pod is labelled before its PVC;
-    /// otherwise `hasReturned` would take it for a recovered pod and cancel the PVC's replacement.
+    /// Moves a pod by labelling it as outdated, so that the rolling update re-creates it. The pod must be labelled
+    /// before its PVC is marked for replacement, because `hasReturned` clears that mark for a healthy pod without
+    /// the label.
     private void move(RedisReplicaSet set, Pod pod, Rebalancer.Move move) {
         setPods.markOutdated(pod, MOVING);
         move.member()
@@ -237,7 +238,7 @@ public final class PlacementReconciler {
         env.events().emit(SetReference.of(set), reason, message, Optional.of(member.name()));
     }
 
-    /// Returns the next placement deadline or write retry, capped at `latest`.
+    /// Returns when a pod may next be replaced or moved, or a failed API write retried, but no later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         return writes.nextReconcileAt(nextChange.isBefore(latest) ? nextChange : latest);
     }

@@ -14,13 +14,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Reads from a pod, its PVC and its Kubernetes node where a member runs. Pure.
+/// Determines where a data node runs, from its pod, its PVC and its Kubernetes node. Pure.
 public final class PodMembers {
     /// The annotation that allows the operator to move a pod to another Kubernetes node. Set only at creation, so
     /// that an operator upgrade moves no existing pod.
     private static final String MOVABLE = RedisReplicaSet.GROUP + "/movable";
 
-    /// Set by the scheduler on a PVC whose StorageClass waits for the first consumer.
+    /// The PVC annotation in which the scheduler records the Kubernetes node that it chose. Set only for a
+    /// `WaitForFirstConsumer` StorageClass.
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
     /// Scheduler messages for a volume topology conflict, before and since Kubernetes 1.33.
@@ -39,7 +40,10 @@ public final class PodMembers {
                 .build();
     }
 
-    /// @param hosts empty for a Kubernetes node that does not exist, or that the operator may not read
+    /// Describes where the pod runs, and whether it may be moved.
+    ///
+    /// @param hosts looks up a Kubernetes node by name; returns empty if it does not exist or the operator may not
+    ///     read it
     static Member of(Pod pod, Optional<PersistentVolumeClaim> pvc, Function<String, Optional<KubernetesNode>> hosts) {
         Optional<String> hostName = Optional.ofNullable(pod.getSpec().getNodeName());
         Optional<KubernetesNode> host = hostName.flatMap(hosts);
@@ -56,9 +60,9 @@ public final class PodMembers {
                 mobility(pod, pvc));
     }
 
-    /// Returns the lost Kubernetes node that an unschedulable pod's volume is tied to; a cordoned or full node is
-    /// not lost. If the volume's node cannot be looked up, it counts as lost unless the scheduler's message
-    /// mentions a cordoned node.
+    /// Returns the Kubernetes node that holds an unschedulable pod's volume, if that node has failed. A node that
+    /// is merely cordoned or full has not failed. A node that cannot be looked up is assumed to have failed, unless
+    /// the scheduler reports a cordon.
     private static Optional<String> lostHostOf(
             Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<KubernetesNode>> hosts) {
         Optional<String> selected =
@@ -81,8 +85,8 @@ public final class PodMembers {
                 .isPresent();
     }
 
-    /// Detects a lost Kubernetes node from the pod alone. The node controller clears Ready but leaves ContainersReady
-    /// unchanged; five minutes later it evicts the pod.
+    /// Whether the pod's conditions show that its Kubernetes node has failed. In that case the node controller sets
+    /// Ready to false but leaves ContainersReady true, and evicts the pod five minutes later.
     private static boolean isMarkedByNodeController(Pod pod) {
         boolean isMarkedNotReady = condition(pod, "ContainersReady", "True").isPresent()
                 && condition(pod, "Ready", "False")

@@ -19,17 +19,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The pods of a set that were created by release 3b9a05b0, and the steps that upgrade them. Pure.
+/// Finds pods that are too old for a rolling update (created by release 3b9a05b0), and builds the manual upgrade
+/// instructions. Pure.
 ///
-/// Their data nodes lack the challenge-response login, so neither this operator nor a current data node can connect to
-/// them, and a rolling update is impossible. While one is left the operator changes nothing but the status: the master
-/// Service still selects the old master by its label, and no new pod is started that could not join.
+/// These pods lack the challenge-response login, so neither this operator nor a current data node can connect to them.
+/// While any exists, the operator updates only the status. The Service thus keeps routing to the old master, and no new
+/// pod is started that could not replicate from it.
 public record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
     public LegacyPods {
         pods = List.copyOf(pods);
     }
 
-    /// Returns empty if none of the set's pods is a legacy pod that can still run.
+    /// Returns the pods that are too old for a rolling update, or empty if there are none. Terminated pods are ignored.
     public static Optional<LegacyPods> among(RedisReplicaSet set, List<Pod> pods) {
         List<Pod> legacy = pods.stream()
                 .filter(pod -> isLegacy(pod) && !PodNodes.hasEnded(pod))

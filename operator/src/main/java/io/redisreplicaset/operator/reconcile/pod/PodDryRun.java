@@ -14,9 +14,10 @@ import java.util.Optional;
 public final class PodDryRun {
     private PodDryRun() {}
 
-    /// Returns the API server's error, or empty if it would admit the pod. No response counts as an error.
+    /// Creates the pod in a dry run, and returns the error if that is rejected or gets no response.
     ///
-    /// @param outdated the pods that it may replace; each must free enough quota
+    /// @param outdated the pods that the new pod may replace. A quota error is ignored if each of them would free
+    ///     enough quota when deleted
     public static Optional<String> refusal(KubernetesClient client, Pod pod, List<Pod> outdated) {
         try {
             client.resource(PodSecurityIds.fitted(client, pod))

@@ -26,9 +26,9 @@ public final class PodDryRunGate {
     /// How often a successful dry run is repeated: an update may await approval for days while policies change.
     static final Duration RECHECK = Duration.ofMinutes(1);
 
-    /// The inputs for which a dry run's result is valid; it is repeated when they change.
+    /// The inputs of a pod's dry run. The dry run is repeated whenever they change.
     ///
-    /// @param pods the UIDs of the existing pods, because each replacement may leave less quota for the next
+    /// @param pods the UIDs of the existing pods, because replacing one pod may leave less quota for the next
     public record Inputs(String revision, Set<String> pods) {}
 
     private record Answer(Inputs dryRunInputs, Optional<String> refusal, Instant at) {}
@@ -41,7 +41,7 @@ public final class PodDryRunGate {
     private volatile @Nullable Answer answer;
     private volatile boolean isRunning;
 
-    /// @param outcome receives the start and the error of each dry run
+    /// @param outcome tracks each dry run, to report errors and hangs
     /// @param wake called when a dry run finishes
     public PodDryRunGate(InstantSource clock, Executor executor, Obstacles.Source outcome, Runnable wake) {
         this.clock = clock;
@@ -50,7 +50,7 @@ public final class PodDryRunGate {
         this.wake = wake;
     }
 
-    /// Clears the result once no pod is outdated, so that the next update gets a new dry run.
+    /// Forgets the last dry run, so that the next rolling update gets a new one. Called when all pods are up to date.
     public void reset() {
         dryRunInputs = null;
         answer = null;
@@ -87,7 +87,8 @@ public final class PodDryRunGate {
         wake.run();
     }
 
-    /// Converts an exception into a rejection: any failure blocks the update, so it must be reported.
+    /// Runs the dry run and returns its error, if any. An exception is returned as an error too, so that the user
+    /// sees why the rolling update is blocked.
     private static Optional<String> refusalBy(Supplier<Optional<String>> dryRun) {
         try {
             return dryRun.get();

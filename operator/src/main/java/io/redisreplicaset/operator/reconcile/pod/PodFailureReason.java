@@ -83,8 +83,8 @@ public final class PodFailureReason {
                 .findFirst();
     }
 
-    /// Reports a failing sidecar or init container from `spec.podTemplate`. Unlike an error exit of the data node,
-    /// this is never taken as a sign of invalid Redis settings.
+    /// Reports a failing sidecar or init container from `spec.podTemplate`. Such a failure is never blamed on the
+    /// Redis configuration.
     private static Optional<NodeFailure> ofOthers(PodStatus status) {
         return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
                 .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container))
@@ -123,8 +123,8 @@ public final class PodFailureReason {
                                 false));
     }
 
-    /// Returns the previous error exit. A crash-looping container runs briefly at each restart, which must not clear
-    /// the error.
+    /// Returns the error with which the container's previous run exited. This keeps the error visible during the
+    /// short time that a crash-looping container is running.
     private static Optional<NodeFailure> lastRefusal(ContainerStatus container) {
         return Optional.ofNullable(container.getLastState())
                 .map(ContainerState::getTerminated)
@@ -146,8 +146,8 @@ public final class PodFailureReason {
         return text.endsWith(".") ? text : text + ".";
     }
 
-    /// Describes a terminated container. Its last output explains an exit but not a kill, so it is omitted after a
-    /// signal.
+    /// Describes why a container terminated. Includes its last log line if it exited by itself, but not if a signal
+    /// killed it, since the log does not explain a kill.
     private static NodeFailure ended(ContainerStateTerminated ended) {
         String reason = ended.getReason() == null || ended.getReason().equals("Error") ? "" : ", " + ended.getReason();
         int code = ended.getExitCode();

@@ -14,7 +14,7 @@ import io.redisreplicaset.operator.topology.model.Address;
 import java.util.Map;
 import java.util.Optional;
 
-/// Converts a pod to the coordinator's model of a data node. Pure.
+/// Converts a pod to the description of a data node that the failover logic uses. Pure.
 public final class PodNodes {
     private static final String READY = "Ready";
     private static final String TRUE = "True";
@@ -36,9 +36,13 @@ public final class PodNodes {
         return false;
     }
 
-    /// Converts a pod to the failover logic's view of a data node. A failing sidecar makes only an already updated
-    /// replica unready, which halts the rolling update that broke it. On other pods it is ignored, so that it
-    /// neither makes a master look down nor blocks the update that fixes it.
+    /// Converts a pod to the description of a data node that the failover logic uses.
+    ///
+    /// A failing sidecar is handled as follows:
+    ///
+    /// - An up-to-date replica counts as unready, which halts the rolling update that broke the sidecar.
+    /// - The master still counts as ready, so that it does not look down.
+    /// - An outdated pod still counts as ready, so that the update with the fix can proceed.
     ///
     /// @param revision the desired pod revision
     public static RuntimeNode node(Pod pod, String revision) {
@@ -79,8 +83,8 @@ public final class PodNodes {
                         .anyMatch(condition -> READY.equals(condition.getType()) && TRUE.equals(condition.getStatus()));
     }
 
-    /// Whether the pod is unready only because of a sidecar. Only the kubelet, not the node controller, sets the reason
-    /// ContainersNotReady.
+    /// Whether the pod is unready only because of a sidecar. Checking for the reason ContainersNotReady rules out a
+    /// failed Kubernetes node, because only the kubelet sets that reason.
     private static boolean lacksOnlySidecars(Pod pod) {
         return !hasEnded(pod)
                 && container(pod)

@@ -37,7 +37,8 @@ public final class PodReconciler {
     /// The revision label of a pod that must be replaced because it cannot be resized in place.
     private static final String NOT_RESIZED = "not-resized";
 
-    /// The revision of a pod that has to be replaced because of a [RestartRequest].
+    /// The revision label given to a pod for a [RestartRequest]. It makes the pod look outdated, so the rolling
+    /// update replaces it.
     private static final String RESTARTING = "restarting";
 
     private final SetPods pods;
@@ -107,8 +108,7 @@ public final class PodReconciler {
         String name = set.getMetadata().getName();
         int ordinal = Names.ordinal(name, pod.getMetadata().getName()).orElseThrow();
         Pod wanted = NodePods.pod(set, ordinal, NodeRole.JOINING, image, tls);
-        // Do not enforce the role and reachable labels: they follow the data node's state, and a pod may lack them on
-        // purpose.
+        // Leave the role and reachable labels alone. Other code sets and removes them as the data node's state changes.
         wanted.getMetadata().getLabels().keySet().removeAll(Set.of(Labels.ROLE, Labels.REACHABLE));
         if (RestartRequest.isDue(set, pod)) {
             markForRestart(wanted, pod);
@@ -142,8 +142,8 @@ public final class PodReconciler {
     }
 
     private void deferToRollingUpdate(RedisReplicaSet set, Pod pod, String why, Pod wanted) {
-        // Overwrite the revision label only if the pod does not already look outdated. A pod that was never resized
-        // keeps its label, so it needs no restart if the user reverts the change.
+        // Make the pod look outdated, so that the rolling update replaces it. If it already does, keep its revision
+        // label: the user can then revert the spec without causing a restart.
         boolean isOutdated = PodDifference.between(wanted, pod) instanceof PodDifference.Replace;
         Map<String, @Nullable String> labels = new HashMap<>();
         if (!isOutdated) {
@@ -167,8 +167,8 @@ public final class PodReconciler {
         }
     }
 
-    /// Whether a pod is stuck terminating, with no kubelet to confirm its end. Always false with a volume, to which the
-    /// process may still write.
+    /// Whether a pod is stuck in Terminating and should be force-deleted. Always false for a pod with a volume,
+    /// because its process may still be writing to that volume.
     private boolean isLost(RedisReplicaSet set, Pod pod) {
         String deadline = pod.getMetadata().getDeletionTimestamp();
         return deadline != null

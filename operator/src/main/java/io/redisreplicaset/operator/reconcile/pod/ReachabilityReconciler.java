@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Removes unresponsive data nodes from the Services, long before Kubernetes marks their pods not ready. Confined to
+/// Removes unresponsive data nodes from the Services, long before Kubernetes marks their pods not ready. Call only from
 /// the reconcile thread.
 ///
-/// Such a pod loses its role label, which removes it from `<set>-ro`, and is labelled unreachable, which removes it
-/// from `<set>-sentinel`. The planner restores the role label once the data node responds.
+/// Such a pod loses its role label, which removes it from the read-only Service. It is also labelled unreachable, which
+/// removes it from the Sentinel Service. `TopologyPlanner` restores the role label once the data node responds.
 public final class ReachabilityReconciler {
     private final SetPods setPods;
     private final MasterEndpointSlices masterSlices;
@@ -59,15 +59,16 @@ public final class ReachabilityReconciler {
                 changes.add(() -> setPods.relabel(pod, labels, Map.of()));
             }
         }
-        // Remove an unreachable master from its Service only if no failover can follow soon. kube-proxy applies one
-        // change per second, so the removal would delay routing to the new master.
+        // Remove an unreachable master from its Service only if a failover is impossible for now. kube-proxy applies
+        // changes once per second, so a removal just before a failover would delay routing to the new master.
         if (phase == Phase.BLOCKED || (view.servingMaster().isEmpty() && !reachability.reachesHalf())) {
             changes.add(() -> masterSlices.clearDeletedMaster(set, inService));
         }
         writes.runAll(set, changes);
     }
 
-    /// Returns the labels to set; a null value removes one. A data node that has only missed a reply keeps its labels.
+    /// Returns the label changes that reflect whether a data node is reachable. A null value removes the label. A
+    /// single missed reply changes nothing.
     static Map<String, @Nullable String> labelChanges(Map<String, String> present, boolean isOut, boolean answers) {
         Map<String, @Nullable String> changes = new HashMap<>();
         String reachable = isOut ? "false" : answers ? "true" : present.getOrDefault(Labels.REACHABLE, "true");
@@ -81,7 +82,8 @@ public final class ReachabilityReconciler {
         return changes;
     }
 
-    /// Returns when an unresponsive data node will count as unreachable or a write is retried, capped at `latest`.
+    /// Returns when to reconcile next: when a silent data node's timeout expires, or a failed API write is due for
+    /// a retry. Never later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         return writes.nextReconcileAt(nextChange.isBefore(latest) ? nextChange : latest);
     }

@@ -91,10 +91,12 @@ public final class SetPods {
         patchMetadata(pod, Map.of("labels", labels, "annotations", annotations));
     }
 
-    /// Gives the pod a revision that no spec has, so that the rolling update replaces it.
+    /// Sets the pod's revision label to a placeholder value. The pod then looks outdated, so the rolling update
+    /// replaces it.
     public void markOutdated(Pod pod, String revision) {
         Map<String, @Nullable String> annotations = new HashMap<>();
-        // Remove the annotation that allows an in-place resize, which would label the pod as up to date again.
+        // Remove this annotation to disable in-place resizing. A resize would set the revision label back to up to
+        // date, and the pod would not be replaced.
         annotations.put(PodResize.BASE_REVISION, null);
         relabel(pod, Map.of(Labels.REVISION, revision), annotations);
     }

@@ -37,8 +37,8 @@ record OrphanedSecrets(
         return internal.isPresent() || profile.isPresent();
     }
 
-    /// Whether these Secrets were copied from another namespace, where the original set may still run. Detected
-    /// from the host name in the connection Secret.
+    /// Whether these Secrets were copied from another namespace, where the original replica set may still run.
+    /// Detected from the Service host name stored in the Secret for applications.
     boolean areFromOtherNamespace() {
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
         return connection
@@ -47,12 +47,12 @@ record OrphanedSecrets(
                 .isPresent();
     }
 
-    /// Adopts the Secrets, with a new password for the operator and the data nodes. Only for a set without pods.
+    /// Adopts the Secrets and generates a new internal password, with which the operator and the data nodes
+    /// authenticate to each other. Call only if there are no pods.
     ///
-    /// A set restored from a cluster backup has the original set's ID, and its volumes store the original master's
-    /// address. The new password keeps its data nodes, and the operator on its behalf, from logging in to the
-    /// original. The runtime configuration Secret is emptied, and later rebuilt from the spec and the other
-    /// Secrets.
+    /// A replica set restored from a cluster backup still has the original's ID and master address. The new
+    /// password keeps the copy from logging in to the original. The Secret with the runtime configuration is
+    /// emptied, and rebuilt later from the spec and the other Secrets.
     void replaceInternalPassword(NamedSecrets secrets) {
         profile.ifPresent(secret -> secrets.adopt(set, secret, Map.of()));
         internal.ifPresent(secret -> secrets.adopt(

@@ -17,8 +17,8 @@ public sealed interface RecoveryStep {
     /// The set's annotations were changed, and it must be read again before a pod is created.
     record Reread() implements RecoveryStep {}
 
-    /// The reconcile stops until it is clear which data the set starts with: no pod is created, and no command is
-    /// sent to a data node.
+    /// Stop the reconcile, because it is not yet clear which existing data the replica set should start with. No
+    /// pod is created, and no command is sent to a data node.
     sealed interface Hold extends RecoveryStep {
         String why();
 
@@ -51,7 +51,7 @@ public sealed interface RecoveryStep {
         }
     }
 
-    /// A temporary hold that resolves without user action.
+    /// The reconcile must wait for something that needs no user action, such as a PVC being deleted.
     record Wait(String why) implements Hold {
         @Override
         public Phase phase() {

@@ -11,13 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What a set that has not yet held an election does with the PVCs or pods left by an earlier set of the same name.
-/// Pure.
+/// Decides what a new replica set does with the PVCs or pods left by an earlier one of the same name. Pure.
 ///
-/// A persistent set with any trace of a predecessor never starts empty automatically. This class checks that the PVCs
-/// exist; the first election checks that they hold data.
+/// If there is any sign of an earlier one, a replica set with volumes never starts empty without the user's approval.
+/// This class checks only that the PVCs exist. The first election checks that they hold data.
 sealed interface RetainedVolumes {
-    /// There is nothing to adopt: the set keeps its current identity.
+    /// There are no leftover PVCs or pods to adopt, so the replica set keeps its current ID.
     record Nothing() implements RetainedVolumes {}
 
     /// The set adopts the existing PVCs and their set ID.
@@ -26,11 +25,11 @@ sealed interface RetainedVolumes {
     /// The set has no volumes, and adopts the running pods and their set ID.
     record Pods(String setId) implements RetainedVolumes {}
 
-    /// There are no PVCs, and the set starts from this VolumeSnapshot.
+    /// There are no leftover PVCs, and the replica set gets its initial data from the named VolumeSnapshot.
     record Snapshot(String name) implements RetainedVolumes {}
 
-    /// The set's ID annotation refers to an earlier set whose PVCs are all gone. It is removed, because the user
-    /// has chosen to start from a backup, from a VolumeSnapshot or empty.
+    /// Remove the ID annotation, which refers to an earlier replica set whose PVCs are all gone. The user has
+    /// chosen to start without them: from a backup, from a VolumeSnapshot, or empty.
     record StaleIdentity() implements RetainedVolumes {}
 
     /// These PVCs are owned by a deleted set of the same name. The new set waits until Kubernetes has
@@ -44,10 +43,13 @@ sealed interface RetainedVolumes {
         }
     }
 
-    /// The data of the earlier set is missing or incomplete.
+    /// The user must intervene, because the PVCs of an earlier replica set with this name are missing or incomplete.
     record Blocked(String why) implements RetainedVolumes {}
 
-    /// @param hasOrphanedSecrets the Secrets of an earlier set were restored or left behind
+    /// Decides whether to adopt the existing PVCs or pods.
+    ///
+    /// @param hasOrphanedSecrets whether Secrets of an earlier replica set with this name were restored or left
+    ///     behind
     static RetainedVolumes of(StoredData data, boolean hasOrphanedSecrets) {
         RedisReplicaSet set = data.set();
         if (set.getStatus().epoch() > 0 || set.restoresVolumeSnapshot()) {

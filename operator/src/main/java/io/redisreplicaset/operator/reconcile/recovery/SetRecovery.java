@@ -59,10 +59,10 @@ public final class SetRecovery {
         this.secrets = new NamedSecrets(client, env.metrics());
     }
 
-    /// Returns the set with any lost operator annotations restored in memory. Reads only caches, so that a standby can
-    /// call it and no failover depends on a write.
+    /// Returns a copy of the resource with the operator's annotations, such as the replica set ID, added back if
+    /// they were lost. Makes no API request, so a standby operator can call it and it cannot block a failover.
     ///
-    /// @param before the same set in the previous reconcile
+    /// @param before the same resource in the previous reconcile
     public RedisReplicaSet withIdentity(RedisReplicaSet set, RedisReplicaSet before) {
         if (SetIdentity.on(set).isPresent()) {
             return set;
@@ -93,10 +93,11 @@ public final class SetRecovery {
                 set.getMetadata().getUid());
     }
 
-    /// Takes the next step in adopting existing PVCs and pods, and returns whether the reconcile may continue.
-    /// Makes no API request for a set that has already started and owns a pod.
+    /// Takes the next step in adopting leftover PVCs and pods, and returns whether the reconcile may continue.
+    /// Makes no API request once the replica set is running and owns a pod.
     ///
-    /// @throws IllegalStateException if the VolumeSnapshot cannot be used, or the set is being deleted
+    /// @throws IllegalStateException if the VolumeSnapshot to restore from is unusable, or the replica set is being
+    ///     deleted
     public RecoveryStep advance(RedisReplicaSet set) {
         StoredData data = cached(set);
         if (!setPods.of(set).isEmpty()
@@ -167,8 +168,8 @@ public final class SetRecovery {
 
     private RecoveryStep startFromSnapshot(StoredData data, String snapshot) {
         RedisReplicaSet set = data.set();
-        // Wait until terminating PVCs are gone, or one would be mistaken for the PVC provisioned from the
-        // VolumeSnapshot.
+        // Wait until old, terminating PVCs are gone. Otherwise one of them would be mistaken for the new PVC restored
+        // from the VolumeSnapshot.
         Optional<PersistentVolumeClaim> terminating = data.pvcs().stream()
                 .filter(PersistentVolumeClaim::isMarkedForDeletion)
                 .findFirst();
@@ -180,8 +181,8 @@ public final class SetRecovery {
         return new RecoveryStep.Reread();
     }
 
-    /// Adopts the orphaned pods. If there are none, the set may be a restored clone, so it gets a new internal
-    /// password that keeps it from connecting to the original set.
+    /// Adopts the orphaned pods. If only Secrets were left, this may be a restored copy of a replica set that still
+    /// runs. It then gets a new internal password, so that it cannot connect to the original.
     private RecoveryStep takeOver(StoredData data, OrphanedSecrets orphaned) {
         RedisReplicaSet set = data.set();
         RedisReplicaSetSpec spec = set.getSpec();
@@ -191,9 +192,9 @@ public final class SetRecovery {
         if (!foreignPods.isEmpty() && spec.persistence().enabled()) {
             return deletePods(set, foreignPods, "belong to another set");
         }
-        // Adopt pods only after Velero has restored their volumes, because a rolling update may delete an adopted pod.
-        // If the set's Secrets were not restored, do not wait: the pods cannot start until the operator has adopted
-        // them and created the Secrets.
+        // Wait for Velero to restore the pods' volumes, because a rolling update may delete a pod once it is adopted.
+        // If the Secrets are missing, waiting would deadlock: the pods need them to start, and the operator creates
+        // them only after adoption.
         Optional<RecoveryStep> restoring =
                 awaitVelero(data.orphanedPods()).filter(_ -> orphaned.holdInternalPassword());
         if (restoring.isPresent()) {
@@ -203,8 +204,8 @@ public final class SetRecovery {
             adoptPods(data);
         } else if (orphaned.holdInternalPassword()) {
             orphaned.replaceInternalPassword(secrets);
-            // Warn that a restored set without volumes starts empty. If its status was restored too (epoch > 0), the
-            // next election reports the data loss instead.
+            // Warn that a replica set restored without volumes starts empty. Skip the warning if its status was
+            // restored too, because the next election then reports the data loss.
             if (!spec.persistence().enabled()
                     && spec.bootstrap() == null
                     && spec.source() == null
@@ -264,11 +265,11 @@ public final class SetRecovery {
         }
     }
 
-    /// Restores the owner references and annotations that a running set or its objects have lost. No failover waits for
-    /// this.
+    /// Writes back the owner references and annotations that a running replica set or its objects have lost. Runs
+    /// in the background, so it cannot delay a failover.
     ///
-    /// @param set as [#withIdentity] returned it
-    /// @param stored as the API server last returned it
+    /// @param set the resource with its annotations restored by [#withIdentity]
+    /// @param stored the resource as the API server last returned it
     public void repair(RedisReplicaSet set, RedisReplicaSet stored) {
         StoredData data = cached(set);
         adoptPods(data);

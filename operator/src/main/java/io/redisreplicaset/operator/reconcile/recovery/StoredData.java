@@ -16,19 +16,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The PVCs and pods that hold data under a set's name, and the identity of that data. Pure.
+/// The existing PVCs and pods that are labelled with a replica set's name. Used to find the ID of the replica set that
+/// wrote their data. Pure.
 ///
-/// @param pvcs all with the set's labels
-/// @param pods all with the set's labels, whatever their owner
+/// @param pvcs all PVCs with the replica set's labels
+/// @param pods all pods with those labels, whatever their owner
 record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, Collection<Pod> pods) {
-    /// The PVCs that a data node of this name could mount, including those that a scale-down left.
+    /// Returns the data nodes' PVCs that are neither terminating nor replaced. Includes PVCs left over from a
+    /// scale-down.
     List<PersistentVolumeClaim> usablePvcs() {
         return pvcs.stream()
                 .filter(pvc -> ordinal(pvc).isPresent() && !MemberPvcs.isReplaced(pvc) && !pvc.isMarkedForDeletion())
                 .toList();
     }
 
-    /// The usable PVCs within `spec.replicas`.
+    /// Returns the usable PVCs whose ordinal is less than `spec.replicas`.
     List<PersistentVolumeClaim> memberPvcs() {
         return usablePvcs().stream()
                 .filter(pvc -> ordinal(pvc).orElseThrow() < set.getSpec().replicas())
@@ -47,7 +49,7 @@ record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, C
                 .findFirst();
     }
 
-    /// The pods that the set owns or could adopt.
+    /// Returns the data node pods that the replica set owns, and the orphaned ones that it could adopt.
     List<Pod> memberPods() {
         return pods.stream()
                 .filter(pod ->
@@ -71,8 +73,8 @@ record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, C
         return pvcs.stream().flatMap(pvc -> SetIdentity.on(pvc).stream()).collect(Collectors.toSet());
     }
 
-    /// Returns the set ID of a set that has already started. Tries, in order: its annotation, its master's PVC or
-    /// pod, the ID that all PVCs and pods agree on, and its UID.
+    /// Returns the ID of a replica set that has already started. Uses the first of these that exists: its ID
+    /// annotation, the ID on the master's PVC or pod, an ID shared by all PVCs and pods, or the resource's UID.
     String identity() {
         return SetIdentity.on(set)
                 .or(this::ofMaster)

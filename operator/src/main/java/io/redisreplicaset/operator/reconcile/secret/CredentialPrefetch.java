@@ -26,7 +26,7 @@ public final class CredentialPrefetch {
     private final Read internalPassword;
     private final Read certificate;
 
-    /// @param wake called when the credentials have become complete
+    /// @param wake called once all passwords and certificates needed to connect to the data nodes have been read
     public CredentialPrefetch(SetSecrets secrets, TlsReconciler tls, InstantSource clock, Runnable wake) {
         this.secrets = secrets;
         this.tls = tls;
@@ -37,7 +37,8 @@ public final class CredentialPrefetch {
         this.certificate = new Read(tls::prefetch);
     }
 
-    /// Whether the credentials are known. Starts reading those that are not, and never waits.
+    /// Returns whether the passwords and certificates for connecting to the data nodes are loaded. Starts loading
+    /// any missing ones in the background.
     public boolean ensure(RedisReplicaSet set) {
         if (secrets.setPasswords().isEmpty()) {
             profile.start(set, RETRY_MISSING);

@@ -33,16 +33,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The Secrets of one replica set, read by name because the operator may not list or watch Secrets. Password Secrets
-/// belong to the user: the operator creates them if missing, and updates only the profile and connection Secrets.
+/// Reads and writes one replica set's Secrets by name, because the operator may not list or watch Secrets. Password
+/// Secrets belong to the user, so they are only created if missing. The operator updates two Secrets: the data nodes'
+/// runtime configuration, and the connection details for applications.
 ///
 /// Except for [#setPasswords] and the prefetch methods, call only from the reconcile thread, after [#refresh].
 public final class SetSecrets implements ProfileStore {
     /// The maximum age of the cached Secrets.
     private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
 
-    /// How long rereading the Secrets may be delayed, so that it coincides with an idle set's once-a-minute
-    /// reconcile instead of causing an extra one.
+    /// How much later than scheduled the Secrets may be reread. This lets the regular once-a-minute reconcile
+    /// reread them, without an extra reconcile.
     private static final Duration SLACK = Duration.ofSeconds(10);
 
     private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
@@ -62,8 +63,8 @@ public final class SetSecrets implements ProfileStore {
     private Instant rereadAt = Instant.MIN;
     private List<String> problems = List.of();
 
-    /// The error from the last read of the Secrets, if it failed. The cached desired passwords are not applied
-    /// then, because they may be older than the stored configuration.
+    /// The error from the last read of the Secrets, or null. While it is set, no password change is applied,
+    /// because the cached passwords may be out of date.
     private @Nullable String readError;
 
     public SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
@@ -78,8 +79,8 @@ public final class SetSecrets implements ProfileStore {
         return Objects.requireNonNull(setPasswords.get());
     }
 
-    /// Loads the operator's login passwords ([#setPasswords]) from the runtime configuration Secret, unless the
-    /// reconcile has set newer ones meanwhile.
+    /// Reads the passwords with which the operator logs in to data nodes ([#setPasswords]) from the configuration
+    /// Secret. The result is discarded if a concurrent reconcile has already updated them.
     void prefetchProfile(RedisReplicaSet owner) {
         List<String> before = setPasswords();
         Optional.ofNullable(secrets.read(
@@ -88,8 +89,8 @@ public final class SetSecrets implements ProfileStore {
                 .ifPresent(found -> setPasswords.compareAndSet(before, found.setPasswords()));
     }
 
-    /// Loads the operator's login password ([#setPasswords]) from the internal password Secret, if none is known
-    /// yet. It differs from the one that the data nodes use only during a rotation.
+    /// Reads the operator's login password from the internal password Secret, as a fallback while [#setPasswords]
+    /// is empty. During a rotation the data nodes may not accept that password yet.
     void prefetchInternalPassword(RedisReplicaSet owner) {
         AuthSpec.SecretRef reference = NodeSecret.internalReference(owner);
         Optional.ofNullable(secrets.read(owner, reference.name()))
@@ -113,8 +114,9 @@ public final class SetSecrets implements ProfileStore {
         return deadline.isAfter(clock.instant()) && deadline.isBefore(latest) ? deadline : latest;
     }
 
-    /// Rereads the Secrets if due, or if the spec or an annotation has changed. A failover needs only the internal
-    /// password, so once that is known an error here does not fail the reconcile.
+    /// Rereads the Secrets if the cache has expired, or the spec or an annotation has changed. Once the operator
+    /// knows its own login password, a read error does not fail the reconcile, because failover needs no other
+    /// password.
     ///
     /// @return an error message for each missing or invalid Secret
     public List<String> refresh(RedisReplicaSet latest) {
@@ -146,8 +148,8 @@ public final class SetSecrets implements ProfileStore {
 
     private List<String> readAll() {
         List<String> lacking = new ArrayList<>();
-        // Read the stored runtime configuration before the password Secrets. In the other order, a stale password could
-        // undo a rotation made by another operator process.
+        // Read the current configuration first and the desired passwords second. Otherwise, if another operator process
+        // rotated a password between the two reads, this one would change it back.
         ofProfile = read(Names.profileSecret(set.getMetadata().getName()), lacking);
         ofConnection = read(Names.connectionSecret(set.getMetadata().getName()), lacking);
         Optional<RuntimeConfig> found = Optional.ofNullable(ofProfile).flatMap(secret -> profileIn(set, secret));
@@ -156,8 +158,8 @@ public final class SetSecrets implements ProfileStore {
         if (found.isEmpty()) {
             store(Objects.requireNonNullElseGet(profile, this::missingProfile));
         } else if (found.get().setPasswords().isEmpty() && desired.setPassword().isPresent()) {
-            // Rebuild the stored configuration instead of rotating its passwords: it had no internal password, so no
-            // data node has run with it.
+            // The stored configuration lacks the internal password, so no data node can have run with it. Simply
+            // replace it; no gradual password rotation is needed.
             store(RuntimeConfig.first(desired, clock.instant()));
         }
         if (connectionIsForeign()) {
@@ -174,8 +176,8 @@ public final class SetSecrets implements ProfileStore {
                 : RuntimeConfig.first(desired, clock.instant());
     }
 
-    /// Whether a user's own Secret occupies the name under which the operator publishes connection details.
-    /// Password rotation then skips publishing; if it waited, old passwords would stay valid forever.
+    /// Whether the name of the Secret for applications is taken by a Secret that this replica set does not own. A
+    /// password rotation then skips updating that Secret. Waiting for it would keep the old password valid forever.
     private boolean connectionIsForeign() {
         return ofConnection != null && !ofConnection.hasOwnerReferenceFor(set);
     }
@@ -187,7 +189,8 @@ public final class SetSecrets implements ProfileStore {
 
     private DesiredRuntimeConfig readDesired(List<String> lacking) {
         AuthSpec auth = Objects.requireNonNullElse(set.getSpec().auth(), AuthSpec.UNSAID);
-        // Re-create a deleted generated Secret with the same password, so an accident does not start a rotation.
+        // If the generated password Secret was deleted, re-create it with the current password, so that an accidental
+        // deletion does not change the password.
         Optional<String> ofClients = auth.secretRef() == null ? orGenerated(published()) : Optional.empty();
         Optional<String> ofNodes = orGenerated(setPasswords().stream().findFirst());
         Map<String, String> passwords = new HashMap<>();
@@ -209,7 +212,9 @@ public final class SetSecrets implements ProfileStore {
                 .flatMap(secret -> NodeSecret.password(secret, "password"));
     }
 
-    /// @param fresh the password with which to create a missing Secret; empty to not create it
+    /// Reads a password from a Secret, and adds any error to `lacking`.
+    ///
+    /// @param fresh if present, a missing Secret is created with this password
     private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
         Optional<String> password = Optional.ofNullable(
                         fresh.isPresent() ? read(reference.name(), lacking) : secrets.read(set, reference.name()))

@@ -61,8 +61,8 @@ public final class TlsReconciler {
         return TlsSetup.wantedBy(set.getSpec()).nextFrom(present(set), secrets.isUsable());
     }
 
-    /// Returns the TLS context for connecting to a data node, or empty if that node's own outgoing connections are
-    /// plaintext.
+    /// Returns the TLS context for connecting to a data node, or empty to connect in plaintext. The operator uses
+    /// TLS only if that node also uses it for its own outgoing connections.
     public Optional<SSLContext> contextFor(RedisReplicaSet set, String node) {
         return secrets.context()
                 .filter(_ -> setPods.of(set, node)
@@ -70,7 +70,7 @@ public final class TlsReconciler {
                         .isPresent());
     }
 
-    /// Whether a data node is reached by TLS, and its certificate has not been read yet.
+    /// Whether the operator needs TLS to connect to some data node, but has not loaded the certificates yet.
     boolean lacksContext(RedisReplicaSet set) {
         return secrets.context().isEmpty()
                 && setPods.of(set).stream()
@@ -102,7 +102,7 @@ public final class TlsReconciler {
         rereadAt = now.plus(secrets.isUsable() ? REREAD_AFTER : REREAD_INVALID_AFTER);
     }
 
-    /// Returns when missing or invalid TLS Secrets are reread, capped at `latest`.
+    /// Returns when to try reading missing or invalid TLS Secrets again, but no later than `latest`.
     public Instant nextReconcileAt(Instant latest) {
         boolean hasProblem =
                 report.isPresent() && (!secrets.isUsable() || secrets.refusal().isPresent());
@@ -145,7 +145,8 @@ public final class TlsReconciler {
                     .filter(node -> node.address().isPresent())
                     .ifPresent(node -> nodes.put(node.name(), view.fresh(node).map(NodeStatus::certificates)));
         }
-        // The loop terminates: a rollover reaches the desired certificates in at most three steps.
+        // This loop ends because a certificate rotation has at most three steps: add the new CA, switch the
+        // certificate, and remove the old CA.
         while (secrets.deployed().isPresent() && secrets.wanted().isPresent()) {
             Instant now = env.wallClock().instant();
             switch (new Rollover(secrets.deployed().get(), secrets.wanted().get(), nodes, now).next()) {
@@ -172,7 +173,8 @@ public final class TlsReconciler {
         }
     }
 
-    /// Returns the CA certificates for applications as PEM: empty for plaintext, or a blank string if they are unknown.
+    /// Returns the CA certificates that applications should trust, as PEM. Returns an empty Optional if clients are
+    /// not offered TLS, and an empty string if the certificates are not loaded yet.
     public Optional<String> authoritiesForClients(RedisReplicaSet set) {
         return TlsSetup.wantedBy(set.getSpec()).isOfferedBy(present(set))
                 ? Optional.of(secrets.deployed()

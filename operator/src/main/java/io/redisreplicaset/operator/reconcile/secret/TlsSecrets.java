@@ -50,7 +50,8 @@ final class TlsSecrets {
         return deployed;
     }
 
-    /// Returns the desired credentials; empty if a [#refusal] prevented reading them.
+    /// Returns the certificate, key and CAs that the data nodes should use. Empty after an error, which [#refusal]
+    /// describes.
     Optional<Credentials> wanted() {
         return wanted;
     }
@@ -63,8 +64,8 @@ final class TlsSecrets {
         return Optional.ofNullable(identity.get()).map(Identity::context);
     }
 
-    /// Builds the operator's TLS [#context] from the Secret that the data nodes mount, unless the reconcile has set
-    /// a newer one meanwhile.
+    /// Builds the operator's TLS [#context] from the Secret that the data nodes mount. The result is discarded if a
+    /// concurrent reconcile has already updated the context.
     void prefetch(RedisReplicaSet set) {
         Identity before = identity.get();
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
@@ -90,8 +91,8 @@ final class TlsSecrets {
     void read(RedisReplicaSet set, boolean needsClientAuth, Instant now) {
         refusal = Optional.empty();
         try {
-            // Read the deployed certificates before the desired ones. In the other order, a stale desired certificate
-            // could undo a renewal made by another operator process.
+            // Read the deployed certificates first and the desired ones second. Otherwise, if another operator process
+            // renewed the certificate between the two reads, this one would change it back.
             boolean isIntact = readDeployed(set);
             if (!isIntact && deployed.isPresent()) {
                 deploy(set, deployed.get());
@@ -137,7 +138,8 @@ final class TlsSecrets {
             throws InvalidTlsSecretException {
         TlsSpec tls = set.getSpec().tls();
         if (tls == null) {
-            // Migrating back to plaintext must work even if the certificate has expired or was never issued.
+            // TLS is being turned off, but the pods need a certificate until that is complete. Keep the current one, or
+            // issue a new one if it is expired or missing.
             Optional<Credentials> kept = deployed.filter(files -> files.isValid(now));
             return kept.isPresent() ? kept.get() : ofOwnAuthority(set, TlsSpec.DEFAULT, List.of(), now);
         }
@@ -185,8 +187,8 @@ final class TlsSecrets {
         return present != null && present.credentials().equals(next) ? present : new Identity(next, next.context());
     }
 
-    /// Reads a generated Secret and applies inherited metadata. A rejected label is reported but does not block
-    /// renewal.
+    /// Reads an operator-generated Secret and applies `spec.inheritedMetadata` to it. If the API server rejects
+    /// that update, the error is reported and certificate renewal continues.
     private @Nullable Secret ownWithMetadata(RedisReplicaSet set, String name) {
         return secrets.inheritMetadata(set, own(set, name), why -> refusal = Optional.of(why));
     }

@@ -98,15 +98,15 @@ public final class ChildObjects {
         return refusals;
     }
 
-    /// Whether the operator applied this Service. False for one that a user created with the set's labels and owner
-    /// reference.
+    /// Whether the operator created this Service. Checks an annotation, because a user's Service may have the same
+    /// labels and owner reference.
     private static boolean wasApplied(Service service) {
         return service.getMetadata().getAnnotations().containsKey(APPLIED);
     }
 
-    /// Like [#applyOrDelete], but returns a name collision as an error message instead of throwing, because the set
-    /// can run without this object. The name may belong to a user's own NetworkPolicy, or to the Service of the
-    /// Redis that the set replaces.
+    /// Like [#applyOrDelete], for an object that the replica set can run without. If its name is already taken,
+    /// returns an error message instead of throwing. For example, the user may have a NetworkPolicy or an old Redis
+    /// Service with that name.
     private <T extends HasMetadata> Optional<String> applyOrDeleteOptional(
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {

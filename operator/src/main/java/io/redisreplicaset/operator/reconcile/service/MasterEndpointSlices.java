@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Maintains the EndpointSlices of the master Services. Updates are conditional on the resourceVersion and never lower
-/// the epoch, so two concurrent operators converge on the same address.
+/// Maintains the EndpointSlices that route clients to the master. Each records the master's epoch (election number).
+/// Updates are conditional on the resourceVersion and never lower that epoch, so two concurrent operators end up with
+/// the same address.
 public final class MasterEndpointSlices {
     private static final int TRIES = 5;
 
@@ -95,9 +96,10 @@ public final class MasterEndpointSlices {
                 .build();
     }
 
-    /// Empties the slices that were restored or copied with the address of another set's master.
+    /// Empties EndpointSlices that were copied or restored from a backup, and still point to the original replica
+    /// set's master.
     ///
-    /// @param pods all with the set's labels, whatever their owner
+    /// @param pods all pods with this replica set's labels, whatever their owner
     public void clearCopiedAddresses(RedisReplicaSet set, List<Pod> pods) {
         // After a conflict the informer delivers the newer EndpointSlice, which triggers another reconcile.
         cached(set).stream()

@@ -8,24 +8,24 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The PVCs of a set, and which of them each member uses. Pure.
+/// Determines which of a replica set's PVCs each data node uses. Pure.
 ///
-/// A member's volume is replaced by a single write: the label [Labels#REPLACED] on its PVC. No pod is created on a PVC
-/// with that label, so the member's next pod gets the next name, whichever operator creates it.
+/// To give a data node a new volume, the operator only adds the label [Labels#REPLACED] to the old PVC. Any operator
+/// process that creates the next pod then skips that PVC and uses the next PVC name in sequence.
 public record MemberPvcs(String set, Collection<PersistentVolumeClaim> pvcs) {
-    /// The values of [Labels#REPLACED].
+    /// The value of [Labels#REPLACED] for a PVC that was replaced because its Kubernetes node failed.
     public static final String NODE_LOST = "node-lost";
 
     public static final String MOVED = "moved";
 
-    /// The PVC annotation that names the PVC which this one replaces, after that one's Kubernetes node was lost.
+    /// The annotation on a PVC that was created because a Kubernetes node failed. Its value is the name of the old PVC.
     static final String REPLACES = RedisReplicaSet.GROUP + "/replaces";
 
-    /// The PVC annotation that names the Kubernetes node which the operator last tried to move the pod away from.
-    /// If the pod is scheduled there again, its volume is tied to that node.
+    /// The PVC annotation that records where the pod ran before the operator last tried to move it. If the pod
+    /// lands on that Kubernetes node again, its volume must be tied to that node.
     public static final String MOVED_FROM = RedisReplicaSet.GROUP + "/moved-from";
 
-    /// The PVC that the member uses, or will use when its pod is created. It need not exist.
+    /// Returns the name of the PVC for the data node with this ordinal. The PVC may not exist yet.
     public PvcName current(int ordinal) {
         return pvcs.stream()
                 .flatMap(pvc -> PvcName.parse(set, pvc.getMetadata().getName())

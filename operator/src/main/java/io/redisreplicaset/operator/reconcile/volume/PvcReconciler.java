@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class PvcReconciler {
     private static final String STORAGE = "storage";
 
-    /// The PVC annotation with the size in bytes that the operator last requested. It identifies sizes set by
-    /// others, which the operator never lowers.
+    /// The PVC annotation with the size in bytes that the operator last requested. If the PVC's request differs, it
+    /// was set outside the operator, and the operator never lowers it.
     private static final String RESIZED_TO = RedisReplicaSet.GROUP + "/resized-to";
 
     private final KubernetesClient client;
@@ -57,11 +57,12 @@ public final class PvcReconciler {
         this.metrics = metrics;
     }
 
-    /// Creates the PVC of a data node whose pod is about to be created, unless it exists.
+    /// Creates the PVC for a data node's new pod, unless the PVC already exists.
     ///
-    /// The PVCs are read live: a stale cache could put the new pod on a volume that the old pod still writes to.
+    /// The PVCs are read from the API server, because a stale cache could put the new pod on a volume that the old
+    /// pod still writes to.
     ///
-    /// @return its name; empty in a set without volumes
+    /// @return the PVC's name; empty if persistence is disabled
     public Optional<PvcName> create(RedisReplicaSet set, int ordinal) {
         if (!set.getSpec().persistence().enabled()) {
             return Optional.empty();
@@ -107,8 +108,8 @@ public final class PvcReconciler {
         }
     }
 
-    /// Returns the size of the smallest bound PVC in use. Takes the lesser of request and capacity, since either may be
-    /// larger.
+    /// Returns the size of the smallest bound PVC in use. A PVC's request and actual capacity can differ, so the
+    /// smaller of the two counts as its size.
     private static Optional<Long> smallestBytes(RedisReplicaSet set, MemberPvcs pvcs) {
         return IntStream.range(0, set.getSpec().replicas())
                 .mapToObj(ordinal -> pvcs.named(pvcs.current(ordinal).toString()))
@@ -148,8 +149,8 @@ public final class PvcReconciler {
         return new MemberPvcs(set.getMetadata().getName(), sources.pvcs.getSecondaryResources(set));
     }
 
-    /// Sets the label [Labels#REPLACED], or removes it. A PVC that the user created gets the set's labels too, so that
-    /// it is found from now on.
+    /// Sets the PVC's [Labels#REPLACED] label to `why`, or removes it if `why` is null. Also adds the replica set's
+    /// labels, so that the operator can later find a PVC that the user created.
     public void markReplaced(RedisReplicaSet set, String pvc, @Nullable String why) {
         Map<String, @Nullable String> labels =
                 new HashMap<>(Labels.selector(set.getMetadata().getName()));
@@ -225,7 +226,9 @@ public final class PvcReconciler {
         return VolumePlan.bytes(amounts.get(STORAGE));
     }
 
-    /// @return the API server's refusal, if any
+    /// Changes the PVC's storage request to the planned size.
+    ///
+    /// @return the error message if the API server rejected the change
     List<String> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
         String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
         Map<String, Object> patch = Map.of(

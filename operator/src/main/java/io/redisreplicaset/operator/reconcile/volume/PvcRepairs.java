@@ -22,8 +22,8 @@ final class PvcRepairs {
         /// A Pending pod mounts a PVC that does not exist, because it was deleted together with the previous pod.
         record CreatePvc(PvcName name) implements Repair {}
 
-        /// The PVC was never bound, and the spec now has another StorageClass or size. Both are immutable on an unbound
-        /// PVC.
+        /// Delete a PVC that was never bound, to re-create it with the spec's new StorageClass or size.
+        /// Kubernetes does not allow changing either on an unbound PVC.
         record DeletePvc(PersistentVolumeClaim pvc) implements Repair {}
 
         /// Delete a pod that is deadlocked with its terminating PVC: the kubelet does not mount such a PVC, and
@@ -52,8 +52,8 @@ final class PvcRepairs {
                     && name.ordinal() < set.getSpec().replicas();
             return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
         }
-        // Do not delete a pod that has an IP address. It has already mounted the terminating PVC, so it can start, and
-        // it keeps that volume from being deleted.
+        // A pod with an IP address is not stuck: it has already mounted the terminating PVC and can start. Leave it
+        // alone, because deleting it would let Kubernetes delete the volume.
         boolean isDeadlocked = pvc.get().isMarkedForDeletion()
                 && pod.getSpec().getNodeName() != null
                 && PodNodes.address(pod).isEmpty();
@@ -66,8 +66,9 @@ final class PvcRepairs {
                 && "Pending".equals(pod.getStatus().getPhase());
     }
 
-    /// Whether the PVC is still waiting for dynamic provisioning, and so is safe to delete. False if it names a
-    /// volume, a selector or a data source that the operator did not set, since a restore may be in progress.
+    /// Whether the PVC is still waiting for a dynamically provisioned volume, and so is safe to delete. A PVC with
+    /// a volume name, selector or data source that the operator did not set may be part of a restore, so it does
+    /// not count.
     private static boolean isUnprovisioned(RedisReplicaSet set, PersistentVolumeClaim pvc) {
         var spec = pvc.getSpec();
         boolean hasSource = spec.getDataSource() != null || spec.getDataSourceRef() != null;

@@ -7,22 +7,25 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// An action for a runtime to execute, whether its data nodes are pods or local processes.
+/// An action decided by the failover logic, such as promoting a data node. It is executed on pods or on local
+/// processes.
 ///
-/// The actions of one step are independent and run in parallel. Each is idempotent, and the coordinator may crash after
-/// any of them. An action equal to one in flight is not started again. A timeout makes the node's status
-/// [Observation.Unknown]; a rejection yields a [RejectedCommand] and a fresh status. Every reply is a status, and
-/// triggers the next step.
+/// Actions that are decided together are independent and run in parallel. Each is idempotent, so the operator may crash
+/// after any of them. An action is skipped if an identical one is still running.
+///
+/// A data node replies with its status, which triggers the next decision. After a timeout its status becomes
+/// [Observation.Unknown]. A rejection yields a [RejectedCommand] and a fresh status.
 public sealed interface Action {
-    /// Stores `record` and emits `events` if the stored version is still `expectedVersion`. Otherwise does neither, and
-    /// the next step sees the newer record. No other action in the same step touches the record.
+    /// Saves the failover state by compare-and-swap on `expectedVersion`, and emits `events` if that succeeds.
+    /// After a conflict, the next decision uses the newer stored state. Each decision contains at most one such
+    /// action.
     record SaveRecord(String expectedVersion, SetRecord record, List<Emit> events) implements Action {
         public SaveRecord {
             events = List.copyOf(events);
         }
 
-        /// Returns whether this status update completes a failover or a switchover. Derived from its Events,
-        /// because the stored state does not say.
+        /// Returns the kind of master change that this update completes: `FAILOVER` or `SWITCHOVER`. It is
+        /// derived from the Events, because the stored state does not include it.
         public FailoverKind reportedKind() {
             boolean isSwitchover = events.stream()
                     .map(Emit::reason)
@@ -31,13 +34,13 @@ public sealed interface Action {
         }
     }
 
-    /// Asks the data node to durably promise this coordinator that it will serve no epoch before `epoch`, much like
-    /// a Raft vote. Afterwards its status shows the promise, or is unknown, or the node has rejected the command.
-    /// Timeout: [Deadlines#COMMAND].
+    /// Requests the data node's vote, as in Raft. The node records on disk that it voted for this operator process,
+    /// and from then on refuses epochs (terms) older than `epoch`. The request may also be rejected, or time out
+    /// after [Deadlines#COMMAND] and leave the node's status unknown.
     record Fence(String node, long epoch) implements Action {}
 
-    /// Promotes the data node to master of `epoch`. Afterwards its status shows that, or is unknown (it may have been
-    /// promoted), or the node has rejected the command.
+    /// Promotes the data node to master for `epoch`, the election number. The node either confirms or rejects this.
+    /// If it does not reply, its status becomes unknown and it may have been promoted.
     record Promote(String node, long epoch, int writeQuorum, List<String> voters) implements Action {
         public Promote {
             voters = List.copyOf(voters);
@@ -47,8 +50,8 @@ public sealed interface Action {
     /// Instructs the data node to replicate from `upstream`.
     record Follow(String node, long epoch, String upstream, Address address) implements Action {}
 
-    /// Announces the next master, so that the data node can open TLS connections to it early. This only shortens the
-    /// write pause.
+    /// Tells a data node which node is about to become master, so that it can open TLS connections there in
+    /// advance. This is only an optimization that shortens the pause in writes.
     record Expect(String node, Address master) implements Action {}
 
     /// Pauses writes on the master for at most `millis`; 0 resumes them.
@@ -69,8 +72,8 @@ public sealed interface Action {
     /// Sets the data node's role label, by which clients are routed. A missing node is not an error.
     record Label(String node, NodeRole role) implements Action {}
 
-    /// Routes the master Service's new connections to this data node, unless it was already routed for a later epoch.
-    /// Used only if [ObservedSet#endpoint] is present.
+    /// Points the master Service at this data node, unless a later election (a higher `epoch`) has already updated
+    /// the Service. Used only where the operator manages the endpoint itself: see [ObservedSet#endpoint].
     record RouteClients(String node, long epoch) implements Action {}
 
     /// Creates the data node unless it exists. In a persistent set it reuses its previous disk, if any.

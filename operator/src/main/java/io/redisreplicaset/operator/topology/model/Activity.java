@@ -1,25 +1,28 @@
 package io.redisreplicaset.operator.topology.model;
 
-/// How long a responsive data node has been busy or stalled, and why. [BusyNodes] applies the thresholds.
+/// How long a data node has been blocked in one command, or has not applied replicated writes, and why. [BusyNodes]
+/// decides when that is too long.
 ///
-/// @param busyMillis how long its main thread has been in the current command; 0 under 100 ms
+/// @param busyMillis how long its main thread has been in the current command; 0 if under 100 ms
 /// @param stalledMillis how long a replica has applied nothing although its upstream is ahead
 /// @param stallReason as reported by the data node; may be empty
 public record Activity(Work work, long busyMillis, long stalledMillis, String stallReason) {
 
     public static final Activity IDLE = new Activity(Work.NONE, 0, 0, "");
 
-    /// Shorter replication delays are ignored, because a replica under load often has unapplied data for a few
-    /// milliseconds.
+    /// How long a replica must make no progress before it counts as lagging. Pauses of a few milliseconds are
+    /// normal under load.
     private static final long MIN_LAG_MILLIS = 100;
 
     /// The kind of work that occupies the data node's main thread.
     public enum Work {
         NONE("nothing"),
-        /// A script that the data node kills at the busy timeout, or when the node is fenced.
+        /// A script that can still be killed. The data node kills it when it runs past the busy timeout, or
+        /// when the node must vote in an election.
         KILLABLE_SCRIPT("a script"),
         WRITING_SCRIPT("a script that has written"),
-        /// A script on an older release, which only replies `-BUSY` and never kills scripts itself.
+        /// A script running on a data node of an older release. Such a node only replies `-BUSY`, and never
+        /// kills the script by itself.
         UNREPORTED_SCRIPT("a script"),
         /// A long command other than a script. The data node cannot vote in an election until it finishes.
         COMMAND("a command");
@@ -43,7 +46,7 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
         return new Activity(Work.NONE, 0, millis, reason);
     }
 
-    /// Whether a command has been running for long enough to be reported at all.
+    /// Whether the data node has been running one command or script for at least 100 ms.
     public boolean isOccupied() {
         return work != Work.NONE;
     }

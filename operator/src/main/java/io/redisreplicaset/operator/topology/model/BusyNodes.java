@@ -7,27 +7,27 @@ import java.util.Optional;
 
 /// Classifies data nodes that respond but are blocked by a long command or have stopped replicating.
 ///
-/// | state | condition | effect |
-/// |---|---|---|
-/// | occupied | in one command for 100 ms | no planned change fences it |
-/// | busy | in one command for the detection timeout | not promoted, not a relay, not ready; a master keeps its role |
-/// | overdue | in one command for the busy timeout | a master is replaced; see also `BusyRestart` |
-/// | stalled | applied nothing for the detection timeout | like busy, but promoted if it alone is most up to date |
+/// - Occupied: in one command for 100 ms. Planned changes, such as a switchover, wait for it.
+/// - Busy: in one command for the failure detection timeout. It is not ready, is not promoted, and feeds no other
+///   replicas. A master keeps its role.
+/// - Overdue: in one command for the busy timeout. A master is replaced; see also `BusyRestart`.
+/// - Stalled: has applied no replicated writes for the failure detection timeout. Treated as busy, but may be promoted
+///   if no other node is as up to date.
 public record BusyNodes(ClusterView view) {
 
     public boolean isBusy(NodeStatus status) {
         return status.activity().busyMillis() >= detectionMillis();
     }
 
-    /// Whether the busy timeout has passed. A killable script gets an extra detection timeout, so the data node kills
-    /// it first.
+    /// Whether the data node has been in one command for longer than the configured busy timeout. A killable script
+    /// gets extra time, so that the node can kill it before the operator intervenes.
     public boolean isOverdue(NodeStatus status) {
         long grace = status.activity().work() == Activity.Work.KILLABLE_SCRIPT ? detectionMillis() : 0;
         return status.activity().busyMillis() >= limitMillis() + grace;
     }
 
-    /// Whether a replica has applied nothing for the detection timeout although its upstream is ahead. Time that
-    /// the master spends in a long command is not counted, because it may report offsets that it has not sent yet.
+    /// Whether a replica is behind and has made no progress for the failure detection timeout. Time that the master
+    /// spends in a long command does not count, because the master may not have sent the missing writes yet.
     public boolean isStalled(NodeStatus status) {
         long stalledMillis = status.activity().stalledMillis();
         if (stalledMillis < detectionMillis() || status.role() != NodeRole.REPLICA || isBusy(status)) {
@@ -43,8 +43,8 @@ public record BusyNodes(ClusterView view) {
         return isBusy(status) || isStalled(status);
     }
 
-    /// Whether the data node is too busy to vote in an election. It answers the vote request (`FENCE`) during a
-    /// script, but not during any other long command.
+    /// Whether a long command keeps the data node from voting in an election. A long script does not, because the
+    /// node still answers vote requests (`FENCE`) while a script runs.
     public boolean cannotPromise(NodeStatus status) {
         return status.activity().work() == Activity.Work.COMMAND && isBusy(status);
     }
@@ -53,7 +53,8 @@ public record BusyNodes(ClusterView view) {
         return view.servingMaster().filter(this::isBusy).isPresent();
     }
 
-    /// Whether the master is in a long command. Fencing it would kill its script, or wait behind the command.
+    /// Whether the master is running a long command or script. An election started now would have to wait for the
+    /// command, or would kill the script.
     public boolean masterIsOccupied() {
         return view.servingMaster()
                 .filter(master -> master.activity().isOccupied())
@@ -90,7 +91,8 @@ public record BusyNodes(ClusterView view) {
         return describe(status).map(what -> Action.emit(reason, name + " " + what + outlook, name));
     }
 
-    /// Schedules a poll, because data nodes push no status when elapsed time makes them busy, stalled or overdue.
+    /// Schedules another status check while any data node is in a long command or lagging. Data nodes do not notify
+    /// the operator when such a delay crosses a timeout.
     public Optional<Action> nextCheck() {
         boolean isAnyDelayed = view.observed().nodes().stream()
                 .flatMap(node -> view.fresh(node).stream())

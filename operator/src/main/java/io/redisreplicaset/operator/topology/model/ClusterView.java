@@ -6,14 +6,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// All inputs to a decision at one instant of the coordinator's clock: failover record, observed state and desired
-/// state.
+/// Everything that the failover logic needs for one decision: the persisted failover state, the observed state, the
+/// desired state and the current time.
 public record ClusterView(SetRecord record, ObservedSet observed, SetIntent intent, Instant now) {
     public ClusterView with(SetRecord otherRecord) {
         return new ClusterView(otherRecord, observed, intent, now);
     }
 
-    /// Returns a copy in which voters known only by node ID are named after the data nodes that now report those IDs.
+    /// Returns a copy with the missing names of voting nodes filled in, by matching their node IDs against the
+    /// observed data nodes.
     public ClusterView withVoterNames() {
         boolean allAreMet = record.groups().stream()
                 .flatMap(group -> group.voters().stream())
@@ -25,8 +26,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                         record.unfinished().map(group -> group.withNames(observed))));
     }
 
-    /// Whether a data node knows of a later epoch than the set's stored status. The status was then lost or
-    /// restored from a backup, and may not name the latest master.
+    /// Whether a data node knows of a later election than the stored status does. This means that the status was
+    /// lost or restored from a backup, and may name an outdated master.
     public boolean recordIsBehind() {
         return observed.nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -34,7 +35,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                         status.knowsOfEpoch(epoch -> epoch > record.epoch() && record.canBeFollowedBy(epoch)));
     }
 
-    /// Returns the data node's status if it is recent enough to act on: no older than the detection timeout.
+    /// Returns the data node's last reported status, or empty if that is older than the failure detection timeout
+    /// and so too old to act on.
     public Optional<NodeStatus> fresh(ObservedNode node) {
         return node.freshStatus(now, intent.detectionTimeout());
     }
@@ -47,7 +49,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return observed.node(name).flatMap(this::fresh);
     }
 
-    /// Returns the recorded master's status, if it is fresh and confirms that the node is master of the recorded epoch.
+    /// Returns the current master's status. Empty unless the node has recently confirmed that it is master, with
+    /// the same epoch (election number) that the operator has stored.
     public Optional<NodeStatus> servingMaster() {
         return record.master()
                 .flatMap(master -> fresh(master.node()).filter(status -> status.isMasterOf(master.epoch())));
@@ -57,17 +60,18 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return new BusyNodes(this);
     }
 
-    /// Returns the durability mode under which writes were last acknowledged, which an election must follow. The
-    /// spec may name another during a rolling update.
+    /// Returns the durability mode, such as `Quorum`, under which writes were last acknowledged. Elections must use
+    /// this mode, because a new mode in the spec may still be rolling out.
     public Durability durability() {
         Durability wanted = intent.durability();
         Durability recorded = record.durability().orElse(wanted);
-        // If the stored status is outdated, use the spec's stricter mode: a master that was never recorded may already
-        // have acknowledged writes under it.
+        // If the stored status is outdated and the spec asks for quorum writes, assume that they are already in effect.
+        // A master that the status does not know about may have acknowledged writes in that mode.
         return !recorded.waitsForQuorum() && wanted.waitsForQuorum() && recordIsBehind() ? wanted : recorded;
     }
 
-    /// Whether this is a synced replica with the current epoch's data that is neither busy nor stalled.
+    /// Whether this is a healthy replica: it has synced the current master's data, is not blocked in a long
+    /// command, and is still applying writes.
     public boolean isSynced(NodeStatus status) {
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         return status.role() == NodeRole.REPLICA
@@ -76,7 +80,7 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                 && !busyNodes().isBusyOrStalled(status);
     }
 
-    /// Counts the group's voters that have the current epoch's data: the master and its synced replicas.
+    /// Counts the nodes in `group` that hold the current data: the master and its synced replicas.
     public long holders(VoterGroup group) {
         return group.voters().stream()
                 .filter(voter -> fresh(voter)

@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.topology.model;
 
 import java.time.Instant;
 
-/// The most recent time that the replica set continued despite losing data.
+/// Describes the last time that the replica set lost data and continued without it.
 ///
-/// @param epoch the first master epoch without the lost data
-/// @param how describes the approval or rule that allowed the loss
+/// @param epoch the election number of the first master without the lost data
+/// @param how the user approval or rule that allowed the loss
 public record DataLoss(long epoch, String how, Instant at) {}

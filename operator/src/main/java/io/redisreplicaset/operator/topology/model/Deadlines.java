@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.topology.model;
 
 import java.time.Duration;
 
-/// The timeouts and backoffs shared by the state machines and their runtimes, all on the coordinator's clock.
+/// The timeouts and backoffs for failovers, switchovers and rolling updates. All are measured on the operator's clock.
 public final class Deadlines {
     /// The timeout for a data node's reply to one command.
     public static final Duration COMMAND = Duration.ofMillis(300);
@@ -16,8 +16,8 @@ public final class Deadlines {
     /// The limit for each of two switchover phases: waiting for the target to nearly catch up, and pausing writes.
     public static final Duration SWITCHOVER = Duration.ofSeconds(5);
 
-    /// The limit for a switchover's catch-up and write pause together. The rest of [#ATTEMPT] is for fencing and
-    /// promotion.
+    /// The total time that a switchover may spend waiting for the replica to catch up, including the write pause.
+    /// This leaves the rest of the overall timeout, [#ATTEMPT], for voting and promotion.
     public static final Duration LATE_SWITCHOVER = Duration.ofMillis(7500);
 
     /// How often replication offsets are polled while writes are paused.
@@ -32,31 +32,33 @@ public final class Deadlines {
     /// How long a data node may take to answer after a hibernation before the set counts as blocked.
     public static final Duration WAKING = Duration.ofMinutes(5);
 
-    /// How long a change of voters may wait for a quorum to replicate it before a rollback is considered.
+    /// How long to wait for a quorum to acknowledge a new list of voting nodes. After that the operator considers
+    /// rolling the change back.
     public static final Duration VOTER_COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /// How long a replaced node must be ready and synced before the next one is touched.
+    /// How long a replaced data node must be ready and synced before a rolling update moves on to the next one.
     public static final Duration STABLE = Duration.ofSeconds(1);
 
-    /// How long after a failover the replica that `replica-priority` prefers may take to catch up and take over.
+    /// How long after a failover the operator still tries to switch over to a replica with a better
+    /// `replica-priority`, which may need time to catch up.
     public static final Duration PREFERRED_MASTER = Duration.ofMinutes(1);
 
     /// The warm-up time after which a new process runs at full speed.
     public static final Duration WARM = Duration.ofSeconds(5);
 
-    /// How long a restarted data node may take to start resyncing.
+    /// How long a rolling update waits for a restarted data node to start resyncing.
     public static final Duration RESYNC_START = Duration.ofSeconds(30);
 
-    /// How long one step of a rolling update may take before it is said to have halted.
+    /// How long a replaced pod may stay unhealthy before the rolling update is reported as halted.
     public static final Duration UPDATE_STEP = Duration.ofMinutes(5);
 
-    /// The initial backoff after a failed attempt; it doubles up to [#BACKOFF_MAX].
+    /// The initial delay before retrying a failed election, such as a failover. It doubles up to [#BACKOFF_MAX].
     public static final Duration BACKOFF = Duration.ofMillis(250);
 
     public static final Duration BACKOFF_MAX = Duration.ofSeconds(8);
 
-    /// The initial backoff for a non-urgent switchover whose target did not catch up; it doubles up to
-    /// [#SWITCHOVER_BACKOFF_MAX].
+    /// The initial delay before retrying a non-urgent switchover that failed because the replica did not catch up.
+    /// It doubles up to [#SWITCHOVER_BACKOFF_MAX].
     public static final Duration SWITCHOVER_BACKOFF = Duration.ofSeconds(10);
 
     public static final Duration SWITCHOVER_BACKOFF_MAX = Duration.ofMinutes(5);

@@ -10,19 +10,19 @@ import java.util.regex.Pattern;
 /// The duration of each stage of one failover or switchover. Used only for reports and metrics.
 ///
 /// ```
-///     last     declared    quorum has       target        target is       clients are
-///   response     dead       promised      is stored        master           routed
+///     last     declared    quorum has     new master    new master      clients are
+///   response     dead        voted        is chosen     is promoted        routed
 ///       │─ detect ─│── fence ───│── select ───│─── promote ───│──── route ─────│
 ///       │──────────────────────── total ──────────────────────│
 /// ```
 ///
 /// @param from the previous master; empty if there was none
-/// @param to the new master; empty if the attempt was aborted
-/// @param reason why the attempt started
-/// @param outcome why the new master was chosen, or why the attempt was aborted
+/// @param to the new master; empty if the failover was aborted
+/// @param reason why the failover started
+/// @param outcome why the new master was chosen, or why the failover was aborted
 /// @param startedAt the end of `detect`
-/// @param spans the stages that were reached and measured by this coordinator, in order
-/// @param totalMillis [LastFailover#totalMillis] for a completed attempt; may be [LastFailover#UNKNOWN]
+/// @param spans the durations of the stages that this operator process measured, in order
+/// @param totalMillis [LastFailover#totalMillis] for a completed failover; may be [LastFailover#UNKNOWN]
 public record FailoverTimeline(
         long epoch,
         FailoverKind kind,

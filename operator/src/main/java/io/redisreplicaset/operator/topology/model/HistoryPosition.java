@@ -2,9 +2,10 @@ package io.redisreplicaset.operator.topology.model;
 
 import java.util.Comparator;
 
-/// A data node's replication position, ordered by epoch and then offset. A greater position contains every committed
-/// write of a lesser one: an epoch has one master, so its streams are identical up to the lesser offset, and a later
-/// epoch starts with everything committed before it.
+/// How up to date a data node is. Positions are compared by epoch (like a Raft term), and then by replication offset.
+///
+/// A node with a higher position has every committed write of a node with a lower one. This holds because each epoch
+/// has a single master, which starts with everything committed before it.
 public record HistoryPosition(long historyEpoch, long offset) implements Comparable<HistoryPosition> {
     private static final Comparator<HistoryPosition> ORDER =
             Comparator.comparingLong(HistoryPosition::historyEpoch).thenComparingLong(HistoryPosition::offset);

@@ -3,11 +3,12 @@ package io.redisreplicaset.operator.topology.model;
 import java.util.Map;
 import java.util.Optional;
 
-/// The Kubernetes nodes that run the data nodes, keyed by data node name. Never affects eligibility in elections.
+/// Describes the Kubernetes node on which each data node runs. All maps are keyed by data node name. This information
+/// never disqualifies a data node in an election.
 ///
-/// @param zones each data node's zone, if known
-/// @param leaving for data nodes whose Kubernetes node is being drained, the evidence, such as `host-1 is cordoned`
-/// @param names the Kubernetes node of each data node whose pod is scheduled
+/// @param zones the zone, if known
+/// @param leaving why the Kubernetes node appears to be draining, such as `host-1 is cordoned`
+/// @param names the Kubernetes node's name, if the pod is scheduled
 public record KubernetesNodes(Map<String, String> zones, Map<String, String> leaving, Map<String, String> names) {
     public static final KubernetesNodes UNKNOWN = new KubernetesNodes(Map.of(), Map.of());
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 /// @param totalMillis from that response until the new master accepted writes, or [#UNKNOWN]
 public record LastFailover(
         Optional<String> from, String to, String reason, long detectMillis, long totalMillis, Instant at) {
-    /// Marks a duration that no running process measured. A sentinel value, because released CRDs require the fields.
+    /// The value for a duration that was not measured. The field cannot simply be omitted, because released CRDs
+    /// require it.
     public static final long UNKNOWN = -1;
 }

@@ -3,10 +3,10 @@ package io.redisreplicaset.operator.topology.model;
 import java.util.Optional;
 import java.util.Set;
 
-/// The maintenance settings in a replica set's desired state. They never affect eligibility in elections.
+/// A replica set's maintenance settings. They never disqualify a data node in an election.
 ///
-/// @param maxFanOut the maximum number of direct replicas per data node in a tree
-/// @param fencedNodes data nodes that are out of service, but still replicate and vote
+/// @param maxFanOut the maximum number of direct replicas per data node in a replication tree
+/// @param fencedNodes data nodes that the user has taken out of service; they still replicate and vote
 /// @param hibernated whether all data nodes should be stopped
 public record MaintenanceIntent(int maxFanOut, RolloutGates rolloutGates, Set<String> fencedNodes, boolean hibernated) {
     public static final MaintenanceIntent DEFAULT = new MaintenanceIntent(2, RolloutGates.DEFAULT, Set.of(), false);

@@ -2,13 +2,13 @@ package io.redisreplicaset.operator.topology.model;
 
 import java.time.Instant;
 
-/// The data node to which the master Service routes new connections, in runtimes that manage the endpoint themselves.
+/// The data node that the master Service currently points to. Used where the operator manages that endpoint itself.
 ///
-/// Every data node proxies its master port to the master, so the endpoint affects only latency, not correctness. It may
-/// move before a promotion, and may move back.
+/// Any data node forwards this Service's connections to the real master, so a wrong endpoint only adds latency. The
+/// endpoint may therefore move to a node before its promotion, and may move back.
 ///
 /// @param node the data node's name; empty if there is no endpoint, or its address no longer belongs to a data node
-/// @param since when the coordinator first observed this endpoint; kube-proxy applies it a little later
+/// @param since when the operator first observed this endpoint; kube-proxy applies it a little later
 public record MasterEndpoint(String node, Instant since) {
     /// Returns when every kube-proxy is expected to have applied this endpoint.
     public Instant propagatedAt() {

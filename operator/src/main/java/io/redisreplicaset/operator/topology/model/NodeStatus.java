@@ -10,10 +10,10 @@ import java.util.function.LongPredicate;
 /// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See `docs/node-protocol.md` for their
 /// meaning, and `NodeStatusReader` for the defaults of missing fields.
 ///
-/// @param epoch its epoch as master, or that of its replication link
+/// @param epoch the election number under which the node is master or replicates
 /// @param shuttingDown whether it is requesting a switchover in order to shut down, or has stopped
 /// @param priority `replica-priority`: see [#priorityRank]
-/// @param durability the mode that this process runs; empty if not reported
+/// @param durability the durability mode that the node runs with; empty if not reported
 public record NodeStatus(
         String nodeId,
         String runId,
@@ -60,48 +60,54 @@ public record NodeStatus(
     /// @param isFull whether commands that add data are rejected, or recently were: see `FullMemoryHold`
     public record MemoryBudget(long configuredBytes, long limitBytes, boolean isFull) {}
 
-    /// A data node's durable commitment to serve no epoch before `epoch`, much like a Raft vote. `to` is the
-    /// operator process that requested it.
+    /// A data node's vote, stored on disk as in Raft. After voting, the node refuses any epoch (term) older than
+    /// `epoch`. `to` is the operator process that requested the vote.
     public record Promise(long epoch, String to) {}
 
-    /// The last epoch marker in the data node's replication stream, which identifies the epoch of its data.
+    /// The entry that each newly elected master writes to the replication stream. The last one in a node's data
+    /// shows which master that data came from.
     ///
-    /// @param epoch 0 if there is no marker
-    /// @param rootEpoch the epoch in which its data set started empty
+    /// @param epoch that master's election number; 0 if the node has no such entry
+    /// @param rootEpoch the election number at which this data set started out empty
     public record Marker(long epoch, long rootEpoch, List<String> voters, int writeQuorum) {
         public Marker {
             voters = List.copyOf(voters);
         }
     }
 
-    /// The state of a data node's data set and its replication offset.
+    /// The state of a data node's data, including its replication offset.
     ///
-    /// @param intact whether it can prove that it holds every write that it acknowledged
+    /// @param intact whether the node is certain to still have every write that it acknowledged; a crash can make
+    ///     this false
     /// @param loadedPercent loading progress in steps of 10; 100 when fully loaded
     public record History(Marker marker, long offset, boolean intact, boolean empty, int loadedPercent) {}
 
     /// Whether the data node accepts, pauses or rejects client writes.
     ///
-    /// @param committedEpoch the highest epoch whose marker it saw committed while it was master
+    /// @param committedEpoch the latest epoch (election number) in which this node was master and a quorum
+    ///     acknowledged its promotion
     public record Writes(boolean open, boolean paused, long committedEpoch) {}
 
     /// The state of a data node's replication link.
     ///
-    /// @param upstream the `host:port` that it replicates from, or was instructed to
+    /// @param upstream the `host:port` that it replicates from, or was told to replicate from
     /// @param downMillis time since the link was last up; -1 if it is up
-    /// @param error why it failed to apply the replication stream, phrased to follow its name; empty if there was
-    ///     no failure in the last ten minutes
+    /// @param error why it failed to apply the replication stream, worded so that the node's name can be put in
+    ///     front; empty if there was no failure in the last ten minutes
     public record Link(Optional<String> upstream, LinkStatus status, long downMillis, boolean synced, String error) {}
 
-    /// @param canPromise whether an epoch promise can be persisted now, which works even on a full disk
+    /// The state of a data node's disk.
+    ///
+    /// @param canPromise whether the node can write an election vote to disk, which works even on a full disk
     /// @param error the disk error message; empty if the disk is healthy
-    /// @param isAwaited with QuorumFsync: whether some writes still await fsync, and so do not count yet
+    /// @param isAwaited in `QuorumFsync` mode, whether some writes still await fsync and so do not count yet
     /// @param savedPercent progress of a long save in steps of 10; 100 if none is running
     public record Disk(boolean canPromise, String error, boolean isAwaited, int savedPercent, DiskSpace space) {}
 
-    /// The start and end of a failover, as elapsed times on the data node's clock. Used for reports only.
+    /// Times measured by a data node, used only to report how long a failover took.
     ///
-    /// @param heardMasterEpoch the highest epoch whose master answered a heartbeat of this process; 0 for none
+    /// @param heardMasterEpoch the election number of the newest master that answered this process's heartbeats; 0
+    ///     for none
     /// @param heardMasterMillis time since that master's last reply
     /// @param servingMillis time since this node could first acknowledge a write as master; -1 if it cannot, or if
     ///     not reported
@@ -187,12 +193,13 @@ public record NodeStatus(
         return new HistoryPosition(historyEpoch(), history.offset);
     }
 
-    /// Returns the highest of this node's promised, current and history epochs, ignoring its peers.
+    /// Returns the highest epoch (election number) that this node has voted in, is running in, or has data from.
     public long highestEpoch() {
         return Math.max(promisedEpoch(), Math.max(epoch, historyEpoch()));
     }
 
-    /// Whether this node's highest epoch, or an epoch promised by one of its peers, matches the predicate.
+    /// Whether this node knows of an epoch (election number) that matches the predicate. Checks its own highest
+    /// epoch, and those in which its peers last voted.
     boolean knowsOfEpoch(LongPredicate wanted) {
         return wanted.test(highestEpoch())
                 || peers.stream().mapToLong(PeerReport::promisedEpoch).anyMatch(wanted);
@@ -206,12 +213,14 @@ public record NodeStatus(
         return role == NodeRole.MASTER && epoch == wantedEpoch;
     }
 
-    /// Whether this node was promoted in `wantedEpoch` and has been its master, possibly fenced, ever since.
+    /// Whether this node became master in the election `wantedEpoch` and has not been demoted since. Still true if
+    /// it has only stopped accepting writes for a later election.
     public boolean isUnbrokenMasterOf(long wantedEpoch) {
         return wantedEpoch > 0 && epoch == wantedEpoch && (role == NodeRole.MASTER || role == NodeRole.FENCED);
     }
 
-    /// Whether this node holds data, or has joined a replication history that is still empty.
+    /// Whether this node has been used before: it holds data, or it has been a master or replica of a data set that
+    /// is still empty.
     public boolean hasHistory() {
         return rootEpoch() > 0 || !history.empty;
     }

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.topology.model;
 import java.time.Instant;
 import java.util.Optional;
 
-/// An observation of a data node, timestamped on the coordinator's clock. Unknown does not mean absent: an unresponsive
-/// node may still hold all the data.
+/// The result of polling a data node, timestamped on the operator's clock. A failed poll does not mean that the node is
+/// gone: it may still hold all the data.
 public sealed interface Observation<T> {
     Instant at();
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 ///
 /// @param address empty until one is assigned
 /// @param deleting whether its deletion was requested
-/// @param readySince since when the coordinator has seen it continuously ready; empty if it is not ready, or its
-///     machine is known to be unreachable
-/// @param seenSince when the coordinator first saw this incarnation
+/// @param readySince since when the operator has seen it continuously ready; empty if it is not ready, or its machine
+///     is known to be unreachable
+/// @param seenSince when the operator first saw its current process
 /// @param restarted whether its process has restarted since it was promoted
 /// @param label the value of its role label
 /// @param status its last status reply, or the reason why there is none
@@ -44,12 +44,14 @@ public record ObservedNode(
         return status.since(now.minus(maxAge));
     }
 
-    /// Whether this data node is known to have the disk with the given node ID.
+    /// Whether this data node last reported the given node ID. The ID is stored on the node's disk, so it
+    /// identifies that disk.
     public boolean isDisk(String nodeId) {
         return status.known().filter(known -> known.nodeId().equals(nodeId)).isPresent();
     }
 
-    /// Whether the process exits with an error, most likely over configuration that other data nodes would reject too.
+    /// Whether the process exited with an error. The likely cause is invalid configuration, which would break the
+    /// other data nodes too.
     public boolean refusesToRun() {
         return failure.filter(NodeFailure::isRefusal).isPresent();
     }

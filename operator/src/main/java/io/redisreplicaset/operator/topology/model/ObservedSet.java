@@ -47,12 +47,14 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
                 .orElse(address);
     }
 
-    /// Returns the data node with this voter's name and node ID, that is, still on the same disk.
+    /// Returns the data node that matches the voter's name and node ID. Empty if that node now has a new disk,
+    /// because a new disk gets a new ID.
     public Optional<ObservedNode> disk(Voter voter) {
         return node(voter.name()).filter(node -> node.isDisk(voter.nodeId()));
     }
 
-    /// Returns the voter for a node ID. It has a placeholder name unless a data node reports that ID.
+    /// Builds a `Voter` from a node ID, by looking up the data node that reports this ID. If there is none, the
+    /// name is a placeholder.
     public Voter voterOf(String nodeId) {
         return nodes.stream()
                 .filter(node -> node.isDisk(nodeId))

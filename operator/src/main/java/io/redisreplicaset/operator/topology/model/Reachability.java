@@ -8,7 +8,7 @@ import java.util.Optional;
 /// Determines which data nodes are unreachable. Kubernetes needs about 50 seconds to notice a dead machine; peer
 /// heartbeats notice within the detection timeout.
 public record Reachability(ClusterView view) {
-    /// Whether the data node responded to the coordinator's last request, even if only with `-LOADING`.
+    /// Whether the data node responded to the operator's last request, even if only with `-LOADING`.
     public boolean answers(ObservedNode node) {
         return switch (node.status()) {
             case Observation.Known<NodeStatus> _ -> true;
@@ -16,13 +16,14 @@ public record Reachability(ClusterView view) {
         };
     }
 
-    /// Whether the data node does not respond to the coordinator, and no peer has had a heartbeat for the detection
-    /// timeout.
+    /// Whether the data node does not respond to the operator, and no other data node has heard from it within the
+    /// failure detection timeout.
     public boolean isUnreachable(ObservedNode node) {
         return unreachableAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
     }
 
-    /// Returns when the data node counts as unreachable unless a heartbeat arrives first; empty while it responds.
+    /// Returns the time at which a silent data node will be declared unreachable, unless a peer hears from it
+    /// first. Empty if it responds to the operator.
     public Optional<Instant> unreachableAt(ObservedNode node) {
         return answers(node)
                 ? Optional.empty()
@@ -31,8 +32,9 @@ public record Reachability(ClusterView view) {
                         .plus(view.intent().detectionTimeout()));
     }
 
-    /// Whether the data node must be removed from the Services. A coordinator that reaches fewer than half of the data
-    /// nodes may itself be partitioned, so it waits until the pod is reported not ready.
+    /// Whether an unreachable data node must be removed from the Services. If the operator reaches fewer than half
+    /// of the data nodes, its own network may be at fault. It then also waits for Kubernetes to report the pod as
+    /// not ready.
     public boolean isOutOfService(ObservedNode node) {
         return isUnreachable(node) && (reachesHalf() || !node.isReady());
     }
@@ -43,15 +45,16 @@ public record Reachability(ClusterView view) {
         return 2 * nodes.stream().filter(this::answers).count() >= nodes.size();
     }
 
-    /// Whether the pod is ready, and the data node is reachable (a dead kubelet leaves Ready stale) and not busy or
-    /// stalled.
+    /// Whether the data node can serve clients: its pod is ready, and it is reachable, not blocked in a long
+    /// command, and not stuck replicating. The pod's Ready condition alone is not enough, because it goes stale
+    /// when the kubelet dies.
     public boolean isReady(ObservedNode node) {
         return node.isReady()
                 && !isUnreachable(node)
                 && view.fresh(node).filter(view.busyNodes()::isBusyOrStalled).isEmpty();
     }
 
-    /// Returns when any peer last received a heartbeat from the data node, on the coordinator's clock.
+    /// Returns when another data node last received a heartbeat from this one, on the operator's clock.
     public Optional<Instant> lastPeerHeartbeat(ObservedNode node) {
         String address = node.address().map(Address::toString).orElse("");
         return view.observed().nodes().stream()

@@ -15,7 +15,7 @@ public record RolloutGates(boolean masterIsApproved, Duration stabilization, lon
     public static final RolloutGates DEFAULT =
             new RolloutGates(true, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
 
-    /// Why the rolling update is on hold: the next replacement pod is not known to be admissible.
+    /// The reason why a rolling update is waiting: the next replacement pod has not passed its server-side dry run.
     public sealed interface Hold {
         /// The replacement pod would be rejected.
         record Refused(String why) implements Hold {}
@@ -30,8 +30,8 @@ public record RolloutGates(boolean masterIsApproved, Duration stabilization, lon
                 .isPresent();
     }
 
-    /// Re-polls lagging replicas that were polled before the master, because writes between the two polls look like
-    /// lag.
+    /// Polls a lagging replica again if its offset was read before the master's. The apparent lag may only be the
+    /// writes made between the two reads.
     public List<Action> repollLagging(ClusterView view) {
         Optional<Instant> masterAskedAt = view.record()
                 .master()

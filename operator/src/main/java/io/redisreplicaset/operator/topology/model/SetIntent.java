@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
 
 /// The desired state of a replica set, with all defaults resolved.
 ///
-/// @param writeQuorum how many voters commit a write; empty for a majority. Not in the spec: only the simulation sets
-///     it, to test elections with other quorums
-/// @param busyTimeout how long one command may occupy a data node; not less than the detection timeout
+/// @param writeQuorum how many nodes must hold a write to commit it; empty for a majority. Only simulation tests set
+///     it, to try other quorums
+/// @param busyTimeout how long one command may block a data node; at least `detectionTimeout`
 /// @param failoverEnabled if false, a dead master is reported but not replaced
-/// @param revision the desired revision of the data nodes
+/// @param revision the hash of the desired pod spec
 /// @param switchoverTo the data node that the user requested as master
-/// @param allowDataLoss the epoch for which the user approved data loss
+/// @param allowDataLoss the epoch (election number) for which the user approved data loss
 /// @param hasOwnConfig whether the user supplied configuration, which data nodes may reject
-/// @param isRestored whether the set bootstraps from a backup, which its first data node loads
+/// @param isRestored whether the first data node loads a backup
 public record SetIntent(
         String setName,
         int replicas,
@@ -89,7 +89,8 @@ public record SetIntent(
         return disks.outliveNodes();
     }
 
-    /// Whether the set restarts empty without approval after losing all its data.
+    /// Whether the replica set is only a cache. If it loses all its data, it restarts empty without asking the user
+    /// for approval.
     public boolean isCache() {
         return disks.holdCache();
     }
@@ -107,8 +108,8 @@ public record SetIntent(
         return names().contains(name);
     }
 
-    /// Returns the write quorum for this number of voters, never more than there are. In async mode it is always a
-    /// majority, and guards only voter changes.
+    /// Returns how many of the given number of voting nodes must hold a write to commit it. With asynchronous
+    /// replication this is always a majority, and only changes to the list of voting nodes wait for it.
     public int writeQuorumOf(int voters) {
         int majority = voters / 2 + 1;
         return durability == Durability.ASYNC

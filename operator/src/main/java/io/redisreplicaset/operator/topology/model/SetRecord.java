@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The failover record: a replica set's state outside its data nodes, stored in the resource's status or a local file.
-/// It is only replaced as a whole, by compare-and-swap.
+/// A replica set's persistent failover state, stored in the resource's status or a local file. It is only replaced as a
+/// whole, by compare-and-swap. An epoch is an election number, like a Raft term.
 ///
 /// @param version the store's version, for compare-and-swap
-/// @param epoch the highest epoch ever reserved
-/// @param targetedEpoch the highest epoch with a recorded promotion target; no later epoch has had a master
+/// @param epoch the highest epoch in which an election was started
+/// @param targetedEpoch the highest epoch in which a node was chosen for promotion; no later epoch has had a master
 /// @param rootEpoch the epoch in which the data set began; 0 before bootstrap
-/// @param config the voters whose epoch marker is known to be committed
-/// @param unfinished voters that may have been sent to a promoted node, and whose marker is not known to be committed.
-///     Until it is, an election needs promises from both groups
+/// @param config the voting nodes, as last confirmed by a quorum
+/// @param unfinished a new list of voting nodes that a master may have received, but that is not confirmed yet. Until
+///     it is, an election needs a quorum in both lists
 /// @param updatingTo the target revision of the rolling update in progress
-/// @param durability the last master's mode, or a later target's if that waits for a quorum, because the target may
-///     have been promoted without that being recorded
+/// @param durability the last master's durability mode. If a node chosen later uses a quorum mode, that mode is stored
+///     instead, because the node may have been promoted unnoticed
 public record SetRecord(
         String version,
         long epoch,
@@ -32,7 +32,7 @@ public record SetRecord(
         Optional<String> updatingTo,
         Optional<DataLoss> lastDataLoss,
         Optional<Durability> durability) {
-    /// The maximum jump above the set's latest epoch. Data nodes enforce the same limit.
+    /// The most that the epoch (election number) may increase in one step. Data nodes enforce the same limit.
     private static final long MAX_EPOCH_STEP = 1_000_000_000;
 
     /// Returns the empty record of a new replica set.
@@ -53,7 +53,8 @@ public record SetRecord(
                 Optional.empty());
     }
 
-    /// Whether `laterEpoch` is within the maximum epoch jump. Other data nodes could not accept an election beyond it.
+    /// Whether `laterEpoch` is at most `MAX_EPOCH_STEP` above the current epoch (election number). Data nodes would
+    /// reject an election with a larger jump.
     public boolean canBeFollowedBy(long laterEpoch) {
         return laterEpoch - epoch <= MAX_EPOCH_STEP;
     }
@@ -62,8 +63,8 @@ public record SetRecord(
         return rootEpoch > 0;
     }
 
-    /// Returns the voter groups in each of which an election needs a quorum: the current one and, during a voter
-    /// change, the new one.
+    /// Returns the current group of voting nodes and, while membership is changing, also the new group. An election
+    /// needs a quorum in each.
     public List<VoterGroup> groups() {
         List<VoterGroup> groups = new ArrayList<>(2);
         if (!config.isEmpty()) {
@@ -133,7 +134,8 @@ public record SetRecord(
                 durability);
     }
 
-    /// Returns a copy that names the node chosen as the next master. It may be promoted only after this copy is stored.
+    /// Returns a copy that records which node was chosen as the next master. The caller must store the copy before
+    /// promoting that node.
     public SetRecord withTarget(Attempt promoting, long newRootEpoch) {
         return new SetRecord(
                 version,

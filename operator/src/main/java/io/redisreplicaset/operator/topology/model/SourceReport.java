@@ -1,12 +1,13 @@
 package io.redisreplicaset.operator.topology.model;
 
-/// A master's report on replication from an external source. See `docs/node-protocol.md` for the values.
+/// The master's report on importing data from an external Redis server. The cut-over is the final step, which moves
+/// writes to this replica set. See `docs/node-protocol.md` for the values.
 ///
-/// @param isSettled whether the stage would survive a failover
-/// @param token identifies the source address and credentials that the master has; empty for none
+/// @param isSettled whether `stage` would survive a failover
+/// @param token identifies the external server's address and credentials that the master has; empty for none
 /// @param error empty if there is no error
 /// @param lagSeconds rounded coarsely, because each change causes a status write
-/// @param cutoverKind the requested kind of the current cut-over; empty if there is none
+/// @param cutoverKind the requested mode of the current cut-over; empty if there is none
 /// @param note why the cut-over is waiting or has failed, or its result
 /// @param dataName the ID of the current data, which a user must quote to discard it
 public record SourceReport(
@@ -24,7 +25,8 @@ public record SourceReport(
     public static final SourceReport NONE =
             new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "");
 
-    /// The import stage, as recorded in the set's replication stream.
+    /// How far the import from an external Redis server has progressed. The stage is recorded in the replication
+    /// stream.
     public enum Stage {
         NONE,
         AWAITING,

@@ -5,16 +5,19 @@ public enum StorageKind {
     /// Persistent volumes, which outlive the data nodes. The data must be preserved.
     VOLUMES,
 
-    /// Persistent volumes adopted from an earlier set, and expected to hold its data.
+    /// Persistent volumes left by an earlier replica set with the same name. They are expected to hold its data.
     INHERITED_VOLUMES,
 
-    /// Persistent volumes of a set that has not started yet. One is restored from another set's VolumeSnapshot.
+    /// Persistent volumes of a new replica set that is being restored: one of them is provisioned from a
+    /// VolumeSnapshot.
     RESTORED_VOLUMES,
 
-    /// Local directories of a cache. They outlive the processes, but may be deleted.
+    /// Local directories, used by `rrs local` when persistence is disabled. They survive process restarts, but
+    /// their data is expendable.
     FOLDERS,
 
-    /// Ephemeral pod storage of a cache. It survives a container restart, but is lost with the pod.
+    /// Ephemeral pod storage, used when persistence is disabled. It survives a container restart, but is lost with
+    /// the pod.
     IN_THE_POD;
 
     /// Whether a deleted and re-created data node gets its disk back.

@@ -6,7 +6,8 @@ public record Voter(String nodeId, String name) {
     /// The placeholder for an unknown name. It cannot collide with real names, which end in an ordinal.
     private static final String UNNAMED = "unknown";
 
-    /// Creates a voter known only by the node ID in an epoch marker, because its data node has not responded yet.
+    /// Creates a voter whose name is not known yet. The replication stream lists voters only by node ID, so the
+    /// name is missing until that data node responds.
     public static Voter unnamed(String nodeId) {
         return new Voter(nodeId, UNNAMED);
     }

@@ -47,7 +47,8 @@ public record VoterGroup(List<Voter> voters, int writeQuorum) {
         return voters.stream().filter(voter -> voter.name().equals(name)).findFirst();
     }
 
-    /// Returns a copy in which voters known only by node ID are named after the data nodes that now report those IDs.
+    /// Returns a copy with the missing names of voting nodes filled in, by matching their node IDs against the
+    /// observed data nodes.
     VoterGroup withNames(ObservedSet observed) {
         return new VoterGroup(
                 voters.stream()

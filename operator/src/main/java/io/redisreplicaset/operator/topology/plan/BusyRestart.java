@@ -9,14 +9,17 @@ import io.redisreplicaset.operator.topology.model.SetIntent;
 import io.redisreplicaset.operator.topology.model.VoterGroup;
 import java.util.List;
 
-/// Restarts a data node that stays in one command past the busy timeout.
+/// Restarts a data node that is stuck in one command for longer than the busy timeout. Only one node is restarted at a
+/// time.
 ///
-/// It will most likely be killed, and may then lack acknowledged writes until it has resynced. So a restart needs a
-/// master that holds every committed write and is not busy itself, and a majority of other voters that have lost no
-/// writes. One data node is restarted at a time.
+/// The process will probably have to be killed, so it may lack acknowledged writes until it has resynced. A restart
+/// therefore requires:
+///
+/// - a master that holds every committed write and is not stuck itself;
+/// - other voting nodes that form a majority and have lost no writes.
 public final class BusyRestart {
-    /// The extra wait after the busy timeout, in detection timeouts, so that the data node can kill a script itself
-    /// first.
+    /// The extra wait before restarting a stuck data node, as a multiple of the failure detection timeout. It gives
+    /// the node time to kill a long script by itself.
     private static final int GRACE_TIMEOUTS = 2;
 
     private BusyRestart() {}
@@ -35,8 +38,9 @@ public final class BusyRestart {
                 .orElse(List.of());
     }
 
-    /// Whether a replica has been in one command for so long that it should be restarted. Never true while it loads
-    /// or saves, which may take any time, or while the `fenced-nodes` annotation keeps it for inspection.
+    /// Whether a replica has been in one command for so long that it should be restarted. A replica that is loading
+    /// or saving is exempt, since that may take any time. So is one that the user has set aside for inspection with
+    /// the `fenced-nodes` annotation.
     private static boolean isStuck(ClusterView view, ObservedNode node) {
         SetIntent intent = view.intent();
         long limitMillis = intent.busyTimeout()
@@ -60,8 +64,8 @@ public final class BusyRestart {
                         .isPresent();
     }
 
-    /// Whether an election could succeed without `node`, counting only voters that provably hold all writes they
-    /// acknowledged. A set of two needs only one, since it elects without a majority.
+    /// Whether enough other nodes remain to elect a master while `node` restarts. Only nodes that are certain to
+    /// have lost no acknowledged write count. In a group of two, the one other node is enough.
     private static boolean canSpare(ClusterView view, VoterGroup group, ObservedNode node) {
         if (group.voters().stream().noneMatch(voter -> node.isDisk(voter.nodeId()))) {
             return true;

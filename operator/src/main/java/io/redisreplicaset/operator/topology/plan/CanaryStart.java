@@ -25,9 +25,9 @@ final class CanaryStart {
         return view.observed().nodes().isEmpty() ? missing.subList(0, 1) : List.of();
     }
 
-    /// Deletes a new set's data nodes that cannot start (invalid configuration, unschedulable, or a missing image,
-    /// volume or Secret) if the spec has changed since. They serve no clients, and are re-created from the new
-    /// spec. A set that has started uses [RollingUpdate] instead.
+    /// Deletes the data nodes of a new replica set that failed to start, once the user has changed the spec (for
+    /// example, to fix the image name). They serve no clients yet, and are re-created from the new spec. A running
+    /// replica set uses [RollingUpdate] instead.
     static List<Action> replacements(ClusterView view) {
         return view.observed().nodes().stream()
                 .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
@@ -47,8 +47,8 @@ final class CanaryStart {
                 && view.observed().nodes().stream().noneMatch(node -> hasPassedCanary(view, node));
     }
 
-    /// Whether the canary responds, or is overdue for a reason that may not affect other nodes, such as a full
-    /// Kubernetes node.
+    /// Whether the remaining data nodes may be created after this first one. True once it responds. Also true if it
+    /// times out without an error exit, since a cause such as a full Kubernetes node may not affect the others.
     private static boolean hasPassedCanary(ClusterView view, ObservedNode node) {
         boolean isLate = !node.seenSince().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
         return node.status().known().isPresent() || (isLate && !node.refusesToRun());

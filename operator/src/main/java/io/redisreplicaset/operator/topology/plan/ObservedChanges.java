@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Derives Events from the differences between two observations of a replica set, such as restarts and fencing. Pure.
+/// Compares two observations of a replica set, and returns Events for what changed, such as a node that restarted or
+/// stopped accepting writes. Pure.
 public final class ObservedChanges {
     private ObservedChanges() {}
 
@@ -39,9 +40,9 @@ public final class ObservedChanges {
         return events;
     }
 
-    /// Returns the CONFIG SET and ACL changes on this node that were already warned about. None if it was a
-    /// replica, so that they are reported on promotion. A master that was briefly fenced for a voter change is not
-    /// warned about again.
+    /// Returns this node's CONFIG SET and ACL changes that the user was already warned about. Only masters cause
+    /// warnings, so the result is empty for a newly promoted replica. A master that briefly stopped writes for a
+    /// membership change still counts as a master.
     private static RuntimeChanges reportedChanges(Optional<LastSeen> seen, NodeStatus now) {
         return seen.map(LastSeen::status)
                 .filter(then -> then.runId().equals(now.runId()) && then.isUnbrokenMasterOf(then.epoch()))
@@ -64,7 +65,8 @@ public final class ObservedChanges {
             events.add(Action.emit(
                     Reason.REPLICATION_FAILED, name + " " + now.link().error() + "; it needs a full sync", name));
         }
-        // A voter change fences the master only briefly, so it gets no NodeFenced Event.
+        // Changing the list of voting nodes stops the master's writes only briefly, so emit no NodeFenced Event for
+        // that.
         boolean staysMaster = view.record()
                 .attempt()
                 .filter(open -> open.kind() == FailoverKind.VOTERS)

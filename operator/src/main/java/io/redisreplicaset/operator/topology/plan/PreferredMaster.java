@@ -6,12 +6,13 @@ import io.redisreplicaset.operator.topology.model.Voter;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The switchover that honours `replica-priority` after an election has promoted the voter with the most data.
+/// Requests a switchover to the replica that `replica-priority` prefers. This is a separate step because a failover
+/// promotes the node with the most data.
 public final class PreferredMaster {
     private PreferredMaster() {}
 
-    /// Requests a switchover from a master with `replica-priority 0` whenever another data node can take and keep the
-    /// role.
+    /// Requests a switchover if the master has `replica-priority 0`, and a suitable replica with a non-zero
+    /// priority is available.
     static Optional<EpochChangeRequest> inPlaceOfLastResort(ClusterView view) {
         return view.servingMaster()
                 .filter(NodeStatus::isLastResort)
@@ -20,8 +21,8 @@ public final class PreferredMaster {
                         Optional.empty(), nameOfMaster(view) + " has replica-priority 0"));
     }
 
-    /// Requests a switchover to a replica with a better `replica-priority` that the failover passed over. As with
-    /// Sentinel, the failed master does not get its role back.
+    /// Requests a switchover after a failover, if a replica has a better `replica-priority` than the new master. As
+    /// with Sentinel, the failed master does not get its role back.
     ///
     /// @param failed the previous master
     public static Optional<EpochChangeRequest> afterFailover(ClusterView view, Optional<Voter> failed) {
@@ -36,7 +37,8 @@ public final class PreferredMaster {
                         "replica-priority prefers " + target.name() + " to " + nameOfMaster(view)));
     }
 
-    /// Whether the target has a better priority than the master, and no other rule would switch away from it again.
+    /// Whether the replica has a better `replica-priority` than the master, and could stay master. For example, a
+    /// replica with a failing disk could not: it would cause another switchover.
     private static boolean isPreferred(ClusterView view, Voter target, NodeStatus master) {
         NodeStatus status = view.fresh(target).orElseThrow();
         return status.priorityRank() < master.priorityRank()

@@ -9,16 +9,19 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Decides when a replica may move back to its parent in the replication tree (the relay), which it bypassed while that
-/// parent was unavailable.
+/// Decides when a replica may return to its parent (`relay`) in the replication tree, after bypassing that parent
+/// during an outage.
 ///
-/// Their offsets must be nearly equal. A relay that is behind rejects the replica, and is more than a backlog ahead by
-/// the retry; a relay that is far ahead is already past the backlog. Both cases cost a full sync.
+/// Their offsets must be nearly equal, or the move costs a full sync. A parent that is far ahead no longer has the
+/// replica's offset in its backlog. A parent that is behind rejects the replica, and is too far ahead by the time it
+/// retries.
 record ReattachCheck(ClusterView view, ObservedNode node, ObservedNode relay) {
-    /// The maximum offset difference for reattaching: 1/4 of the default replication backlog.
+    /// A replica returns to its parent in the replication tree only if their offsets differ by at most this much.
+    /// It is 1/4 of the default replication backlog, so a partial sync works.
     private static final long MAX_OFFSET_GAP_BYTES = 256 << 10;
 
-    /// The maximum time between the two offset samples. A longer gap would measure the writes in between, not lag.
+    /// Two nodes' replication offsets are compared only if they were read within this time of each other. Otherwise
+    /// the writes in between would look like lag.
     private static final Duration MAX_SAMPLE_GAP = Duration.ofMillis(10);
 
     boolean canReattach() {
@@ -28,8 +31,8 @@ record ReattachCheck(ClusterView view, ObservedNode node, ObservedNode relay) {
                 && Math.abs(offset(node) - offset(relay)) <= MAX_OFFSET_GAP_BYTES;
     }
 
-    /// Polls both nodes on each full second, so that the samples coincide regardless of response times. A node in a
-    /// full sync is not polled, because it reports completion itself.
+    /// Polls the replica and its parent at the start of each second, so that their offsets are read at the same
+    /// moment. No polling is needed during a full sync, because the replica reports when it finishes.
     List<Action> nextCheck() {
         if (!isSynced()) {
             return List.of();

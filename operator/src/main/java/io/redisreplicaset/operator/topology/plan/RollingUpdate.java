@@ -17,15 +17,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Replaces data nodes with an outdated revision: replicas from the highest ordinal down, then a switchover, then the
-/// old master. Each step requires every other desired node to be serving, voting and stable, so a failed step halts the
-/// update. The update also waits for a node that is recovering from a failure.
+/// Plans a rolling update: replaces the outdated replicas from the highest ordinal down, switches over, and then
+/// replaces the old master. Each step waits until all other nodes are healthy, stable and able to vote, so a failed
+/// step halts the update. A node that is recovering from a failure is not replaced until it has recovered.
 ///
-/// A replica that failed to apply a write halts the update immediately, even if it has resynced since: the next replica
-/// would fail too, until no node held the write. The fix is a new revision, which that replica gets first.
+/// If a replica failed to apply a write, the update halts even if that replica has resynced since. Otherwise each
+/// updated replica would fail the same way, until no node held the write. The fix is a new pod revision, which that
+/// replica gets first.
 ///
-/// If a deleted node loses its disk and writes need a quorum, it is first removed from the voters. Otherwise the update
-/// itself would use up the set's fault tolerance.
+/// With quorum writes and no persistent volumes, a node is removed from the voting nodes before it is deleted.
+/// Otherwise it would count as a failed voter, and use up the fault tolerance.
 final class RollingUpdate {
     private RollingUpdate() {}
 
@@ -59,7 +60,8 @@ final class RollingUpdate {
         return new Plan(events, Optional.empty());
     }
 
-    /// Returns the replica that the rolling update replaces next. There is no need to make it a voter before then.
+    /// Returns the replica that the rolling update replaces next. Also used to avoid giving a vote to a node that
+    /// is about to be replaced.
     static Optional<ObservedNode> nextReplica(ClusterView view) {
         return outdated(view).stream()
                 .filter(_ -> pace(view).hold().isEmpty())
@@ -68,8 +70,8 @@ final class RollingUpdate {
                 .findFirst();
     }
 
-    /// Returns the outdated data nodes, broken ones first: they block all other replacements, and a new revision fixes
-    /// them.
+    /// Returns the outdated data nodes in the order in which to replace them. Broken nodes come first, because the
+    /// update cannot proceed while they are unhealthy, and the new revision may fix them.
     private static List<ObservedNode> outdated(ClusterView view) {
         return view.wantedNodes().stream()
                 .filter(node -> !node.revision().equals(view.intent().revision()))
@@ -188,7 +190,8 @@ final class RollingUpdate {
         return isProgressing || node.seenSince().plus(Deadlines.RESYNC_START).isAfter(view.now());
     }
 
-    /// Whether the replica reports that its data is unreliable, so that deleting it costs no redundancy.
+    /// Whether the replica failed to apply a write and may be missing data. Deleting such a replica loses no usable
+    /// copy.
     private static boolean holdsNothing(ClusterView view, ObservedNode node) {
         return view.fresh(node)
                 .filter(status -> status.hasFailedToApply() && !status.intact())

@@ -16,9 +16,11 @@ public final class SwitchoverTargets {
 
     private SwitchoverTargets() {}
 
-    /// Returns the voters that are responsive, synced, intact, not shutting down, and able to persist a promise. One
-    /// that is fenced by annotation or being scaled down qualifies only if the set would otherwise stop accepting
-    /// writes.
+    /// Returns the replicas that could become master in a switchover. Each must be a responsive, synced voter that
+    /// has lost no writes, is not shutting down, and can write its vote to disk.
+    ///
+    /// A replica that the user has taken out of service or scaled down qualifies only if writes would otherwise
+    /// stop.
     public static List<Voter> all(ClusterView view) {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
@@ -45,15 +47,25 @@ public final class SwitchoverTargets {
                 && view.fresh(voter).filter(NodeStatus::hasHealthyDisk).isPresent();
     }
 
-    /// Returns the best switchover target. The criteria, in order: healthy disk (a master must save), in service, no
-    /// replication error, Kubernetes node not draining, priority not 0, current revision, priority, warmed up,
-    /// lowest ordinal. Offsets do not matter, because the switchover waits for the target to catch up.
+    /// Returns the best replica to promote in a switchover. Offsets do not matter, because the switchover waits for
+    /// the replica to catch up. In order of importance, prefers a replica that:
+    ///
+    /// - has a healthy disk, since a master must save;
+    /// - is neither scaled down nor taken out of service;
+    /// - has no replication error;
+    /// - is not on a draining Kubernetes node;
+    /// - has a non-zero `replica-priority`;
+    /// - runs the desired pod revision;
+    /// - has the best `replica-priority`;
+    /// - has run long enough to warm up;
+    /// - has the lowest ordinal.
     public static Optional<Voter> best(ClusterView view) {
         return best(view, INDIFFERENT);
     }
 
-    /// Returns the best target using an extra criterion. `preference` ranks after Kubernetes node and revision, which
-    /// may be the reason for the switchover, but before them if the switchover is urgent.
+    /// Returns the best replica to promote, with the caller's `preference` as an extra criterion. Avoiding a
+    /// draining Kubernetes node or an outdated pod normally matters more, since that may be the reason for the
+    /// switchover. In an urgent switchover, `preference` matters more.
     public static Optional<Voter> best(ClusterView view, Comparator<Voter> preference) {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) ->

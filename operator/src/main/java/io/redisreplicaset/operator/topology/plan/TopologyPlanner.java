@@ -19,10 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Plans the actions from the observed to the desired state that need no epoch change. The functions are total and
-/// deterministic, and once a plan is executed the next one is empty.
+/// Plans the routine actions that bring a replica set to its desired state without an election, such as creating nodes
+/// and setting labels. Planning is deterministic and handles every input. Once a plan is executed, the next one is
+/// empty.
 ///
-/// While an epoch change is in progress or no master is serving, only the always-safe [#alwaysSafeActions] actions run.
+/// During an election, or while there is no master, only [#alwaysSafeActions] run.
 public final class TopologyPlanner {
     private TopologyPlanner() {}
 
@@ -38,7 +39,8 @@ public final class TopologyPlanner {
         return actions;
     }
 
-    /// Plans for a serving master that is suspected of failing: removes no replica, but may request a switchover.
+    /// Returns a reduced plan for when the master is still serving but may be failing. It deletes no replica, but
+    /// may request a switchover.
     public static Plan carefulPlan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(alwaysSafeActions(view));
         actions.addAll(follows(view, master));
@@ -50,12 +52,13 @@ public final class TopologyPlanner {
         return new Plan(actions, neededSwitchover(view, master));
     }
 
-    /// Returns the full plan. Requires that the recorded master is serving and no epoch change is in progress.
+    /// Returns all actions needed to reach the desired state. Call only while the master is serving and no election
+    /// is in progress.
     public static Plan plan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(carefulPlan(view, master).actions());
         actions.addAll(departures(view));
-        // Any new epoch under the same master requires that master to write it to disk. If it cannot, try a switchover
-        // first.
+        // Re-electing the current master requires it to write its vote to disk. If it cannot, try a switchover to
+        // another node first.
         boolean canPromise = view.fresh(master).filter(NodeStatus::canPromise).isPresent();
         Optional<EpochChangeRequest> request = (canPromise ? renewal(view) : Optional.<EpochChangeRequest>empty())
                 .or(() -> neededSwitchover(view, master))
@@ -71,12 +74,14 @@ public final class TopologyPlanner {
         return new Plan(actions, update.request());
     }
 
-    /// Plans the rolling update, which has the lowest priority: any other feasible epoch change goes first.
+    /// Plans the next step of the rolling update. It has the lowest priority, so any other possible change of
+    /// master or voting nodes goes first.
     public static Plan update(ClusterView view, ObservedNode master) {
         return RollingUpdate.plan(view, master);
     }
 
-    /// Returns FOLLOW commands for the non-master data nodes with the wrong upstream, role or epoch.
+    /// Returns a FOLLOW command (like REPLICAOF) for each data node that should be a replica but has the wrong
+    /// role, upstream or epoch (election number).
     public static List<Action> follows(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>();
         long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
@@ -150,8 +155,8 @@ public final class TopologyPlanner {
         return actions;
     }
 
-    /// Routes new connections to the current or next master. The action carries the highest reserved epoch, so it
-    /// overrides coordinators that know only an older one.
+    /// Points the master Service at `node`, the current or next master. The action carries the latest epoch
+    /// (election number), so it wins over an operator process with an outdated view.
     public static List<Action> routeTo(ClusterView view, String node) {
         return view
                 .observed()
@@ -174,8 +179,9 @@ public final class TopologyPlanner {
         return actions;
     }
 
-    /// Returns the role label of a node that is not the recorded master. A node's own claim to be master never gets it
-    /// traffic. A busy or stalled replica leaves `<set>-ro` until it has caught up.
+    /// Returns the role label for a node other than the elected master. A node that wrongly claims to be master
+    /// gets no traffic. A replica that is blocked or has stopped replicating leaves the read-only Service until it
+    /// catches up.
     private static NodeRole label(ClusterView view, ObservedNode node, NodeStatus status) {
         if (status.role() == NodeRole.MASTER || view.intent().fences(node.name())) {
             return NodeRole.FENCED;
@@ -203,8 +209,8 @@ public final class TopologyPlanner {
         return actions;
     }
 
-    /// Requests a new epoch for the current master if a data node voted in a later election that was aborted. That
-    /// node refuses to replicate from a master with an older epoch.
+    /// Requests a re-election of the current master if a data node voted in a later election that was then aborted.
+    /// Having voted, that node refuses to replicate from any master elected earlier.
     private static Optional<EpochChangeRequest> renewal(ClusterView view) {
         long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
         return view.observed().nodes().stream()
@@ -245,18 +251,21 @@ public final class TopologyPlanner {
         return view.intent()
                 .switchoverTo()
                 .filter(name -> !name.equals(master.name()))
-                // Skip a target on a draining Kubernetes node, which would trigger another switchover at once.
+                // Do not promote a replica on a draining Kubernetes node, because that would trigger another switchover
+                // at once.
                 .filter(name -> !hosts.isLeaving(name) || hosts.isLeaving(master.name()))
                 // Skip a target with a full or failing disk, which would cause a switchover loop.
                 .filter(name ->
                         view.fresh(name).filter(NodeStatus::hasHealthyDisk).isPresent())
                 .filter(name -> SwitchoverTargets.all(view).stream()
                         .anyMatch(target -> target.name().equals(name)))
-                // Skip a target that is scaled down, fenced or has priority 0: it would hand over again at once.
+                // Do not promote a replica that is scaled down, taken out of service, or has `replica-priority 0`. That
+                // would trigger another switchover at once.
                 .filter(name -> view.intent().wants(name) && !view.intent().fences(name))
                 .filter(name ->
                         view.fresh(name).filter(NodeStatus::isLastResort).isEmpty() || allAreLastResorts(view))
-                // Skip an outdated target: the rolling update would switch away from it, causing a loop.
+                // Do not promote a replica with an outdated pod. The rolling update would move the master away from it
+                // again, causing a loop.
                 .filter(name -> view.observed()
                         .node(name)
                         .filter(node -> node.revision().equals(view.intent().revision()))
@@ -285,9 +294,9 @@ public final class TopologyPlanner {
                                 + status.disk().error()));
     }
 
-    /// Requests a switchover as soon as the master's Kubernetes node is cordoned or tainted, because a reclaimed
-    /// machine may not wait for a graceful shutdown. An updated master never hands over to an outdated node: the
-    /// update would undo that.
+    /// Requests a switchover as soon as the master's Kubernetes node is cordoned or tainted, because the machine
+    /// may disappear without a graceful shutdown. An up-to-date master is never replaced by an outdated pod, since
+    /// the rolling update would reverse that.
     private static Optional<EpochChangeRequest> switchoverFromLeavingHost(ClusterView view, ObservedNode master) {
         KubernetesNodes hosts = view.observed().hosts();
         String revision = view.intent().revision();
@@ -311,13 +320,14 @@ public final class TopologyPlanner {
                 : Optional.empty();
     }
 
-    /// Returns the next voter change, ignoring any higher-priority requests in the plan.
+    /// Returns the next change to the list of voting nodes, even if the full plan would first do something else,
+    /// such as a switchover.
     public static Optional<EpochChangeRequest> voterChange(ClusterView view) {
         return VoterPlan.nextChange(view);
     }
 
-    /// Proposes different voters if a voter change is stuck, because too few of the `pending` voters remain to
-    /// acknowledge it.
+    /// Proposes another list of voting nodes when a membership change is stuck. That happens if too few nodes of
+    /// the new list, `pending`, are left to acknowledge the change.
     public static Optional<EpochChangeRequest> fallbackVotersFor(VoterGroup pending, ClusterView view) {
         return VoterPlan.fallback(view, pending);
     }

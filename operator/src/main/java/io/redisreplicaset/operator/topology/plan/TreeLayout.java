@@ -12,7 +12,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Lays out the replication tree for a healthy set, so that the replication stream enters each zone once.
+/// Lays out the replication tree for a healthy replica set, so that the replication stream enters each zone only once.
 ///
 /// ```
 ///   one zone:  0 ─► 1 ─► 3, 4        zones a, b, c:  0a ─► 3a ─► 6a
@@ -20,9 +20,12 @@ import java.util.function.Predicate;
 ///                                                    └───► 1b ─► 4b
 /// ```
 ///
-/// Breadth-first, each node first gets one child from its own zone, so that a zone never runs out of slots. It then
-/// gets the first node of each unreached zone, and then more from its own. Nodes with an unknown zone fill the
-/// remaining slots, so an unscheduled pod displaces no other node.
+/// The tree is filled breadth-first. Each node takes children in this order:
+///
+/// - one node from its own zone, so that the rest of that zone always has a parent available;
+/// - one node from each zone that is not in the tree yet;
+/// - more nodes from its own zone;
+/// - nodes with an unknown zone, last so that an unscheduled pod displaces no other node.
 final class TreeLayout {
     private final KubernetesNodes hosts;
     private final List<String> unplaced;

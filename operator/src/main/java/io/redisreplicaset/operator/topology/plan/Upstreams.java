@@ -31,14 +31,15 @@ import java.util.stream.Stream;
 ///           └──► 2 ─► 5, 6                            └──► 2 ─► 5, 6
 /// ```
 ///
-/// [TreeLayout] positions each node; a chain is a tree with a fan-out of one. A node that cannot relay the replication
-/// stream keeps its position but is bypassed: its children use the nearest ancestor that can. An ancestor has all their
-/// data, so a partial sync works; a sibling might be behind them.
+/// [TreeLayout] assigns each node a parent; a chain is a tree with a fan-out of one. If a parent is unavailable, its
+/// children replicate from the nearest available ancestor. An ancestor has all their data, so a partial sync works; a
+/// sibling might be behind them.
 ///
-/// A relay must be synced and stable. But existing children stay with a reachable relay while it catches up, so a
-/// broken link near the root moves one node instead of moving the whole subtree twice. They stay only for the detection
-/// timeout, because they receive no writes meanwhile and may be needed for the quorum. Reattaching to a recovered relay
-/// waits until it needs no full sync: see [ReattachCheck].
+/// A replica gets new children only once it is synced and stable. If it loses its own link, it keeps its children for
+/// the failure detection timeout, so that a short outage does not move a whole subtree twice. They cannot wait longer,
+/// because they receive no writes meanwhile and may be needed for the quorum.
+///
+/// Children return to a recovered parent once that needs no full sync: see [ReattachCheck].
 final class Upstreams {
     private final ClusterView view;
     private final ObservedNode master;
@@ -78,7 +79,8 @@ final class Upstreams {
         };
     }
 
-    /// Schedules a wakeup for when a data node becomes stable or its link times out, since no event signals either.
+    /// Schedules a wakeup for when a replica has been ready long enough to feed other replicas, or when its broken
+    /// replication link times out. No event signals either moment.
     Optional<Action> nextCheck() {
         if (view.intent().topology() == TopologyType.STAR) {
             return Optional.empty();
@@ -95,15 +97,16 @@ final class Upstreams {
                 .map(Action.class::cast);
     }
 
-    /// Returns when the node's upstream will have been silent for the detection timeout; empty if the link is healthy.
-    /// Heartbeats count too, because a link that drops packets appears up for a minute.
+    /// Returns when the node will count as disconnected from its upstream; empty if the connection is healthy.
+    /// Missed heartbeats are checked too, because a replication link that drops packets still appears up for a
+    /// minute.
     private Optional<Instant> cutOffAt(ObservedNode node) {
         Optional<Instant> byLink =
                 view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
         return Stream.concat(byLink.stream(), heartbeatTimeoutAt(node).stream()).min(Comparator.naturalOrder());
     }
 
-    /// Returns when heartbeats from the node's upstream will have been missing for the detection timeout.
+    /// Returns when the heartbeats from the node's upstream time out; empty while they arrive normally.
     private Optional<Instant> heartbeatTimeoutAt(ObservedNode node) {
         long timeoutMillis = view.intent().detectionTimeout().toMillis();
         return view.fresh(node)
@@ -115,7 +118,10 @@ final class Upstreams {
                         .flatMap(millis -> timeoutAt(node, millis)));
     }
 
-    /// @param silentMillis how long the upstream had been silent in the node's last status; negative if it was not
+    /// Returns when the node's upstream will have been silent for the failure detection timeout.
+    ///
+    /// @param silentMillis how long it had already been silent at the node's last status report; negative if it was
+    ///     responding
     private Optional<Instant> timeoutAt(ObservedNode node, long silentMillis) {
         Instant at = node.status().at().plus(view.intent().detectionTimeout()).minusMillis(silentMillis);
         return silentMillis < 0 ? Optional.empty() : Optional.of(at);
@@ -150,10 +156,11 @@ final class Upstreams {
                 .flatMap(above -> above.flatMap(view.observed()::node).stream());
     }
 
-    /// Returns the pending reattach check if the node bypasses `relay` and cannot move back to it yet.
+    /// Returns a check to repeat if the node must wait before it returns to `relay`, its recovered parent in the
+    /// replication tree. Empty if it need not wait.
     private Optional<ReattachCheck> pendingReattach(ObservedNode node, ObservedNode relay, TreeLayout layout) {
-        // Check that the replica's current upstream still feeds it. A link counts as down during a full sync, so use
-        // heartbeats then.
+        // Check that the replica still receives data from its current upstream. During a full sync the link is reported
+        // as down, so check heartbeats instead.
         boolean isServed = view.fresh(node)
                 .filter(status -> status.link().status() == LinkStatus.SYNC
                         ? !missesHeartbeats(node)

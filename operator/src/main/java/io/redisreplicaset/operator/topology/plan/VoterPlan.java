@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Plans the next voter change. It proposes only changes that can commit now, one voter at a time if possible.
+/// Plans the next change to which data nodes vote in elections. It changes one voter at a time if possible, and only if
+/// a quorum can acknowledge the change now.
 ///
-/// - A voter whose disk was lost is replaced by the new node with its name, once that is synced. This is a single
-///   change, so the voter count never dips and the majority for detecting an isolated master stays the same.
-/// - A desired node becomes a voter once it is synced.
+/// - A new node becomes a voter once it is synced.
 /// - A scaled-down node is removed from the voters.
+/// - A node that lost its disk returns with a new ID, which replaces the old one once the node is synced. This is a
+///   single change, so the majority that a master must reach never shrinks.
 final class VoterPlan {
     private VoterPlan() {}
 
@@ -54,8 +55,9 @@ final class VoterPlan {
         return Optional.empty();
     }
 
-    /// Combines all pending voter changes, for a set that lost too many voters for any single change to commit. This is
-    /// equally safe, because an election needs promises from both groups until the change commits.
+    /// Applies all pending changes to the voting nodes in one step. Needed when so many voters are lost that no
+    /// single change could reach a quorum. This is safe because, until the change commits, an election needs a
+    /// quorum of both the old and the new voters.
     private static Optional<EpochChangeRequest.ChangeVoters> allAtOnce(ClusterView view, VoterGroup group) {
         List<Voter> voters = new ArrayList<>();
         for (Voter voter : group.voters()) {
@@ -76,12 +78,14 @@ final class VoterPlan {
                         next, "several disks were lost, or nodes scaled away, at once"));
     }
 
-    /// Returns the voter, or its synced replacement if its disk was lost.
+    /// If this voting node lost its disk and has resynced onto a new one, returns it with its new node ID.
+    /// Otherwise returns it unchanged.
     private static Voter presentDisk(ClusterView view, Voter voter) {
         return view.isGone(voter) ? syncedLearner(view, voter.name()).orElse(voter) : voter;
     }
 
-    /// Proposes a voter group that can commit now, for when neither the current nor the pending group can.
+    /// Proposes a group of voting nodes that can reach a write quorum now. Used when neither the current group nor
+    /// the `pending` one can.
     static Optional<EpochChangeRequest> fallback(ClusterView view, VoterGroup pending) {
         return allAtOnce(view, pending)
                 .filter(nextChange -> view.record().groups().stream().noneMatch(nextChange.group()::isSameAs))
@@ -93,8 +97,8 @@ final class VoterPlan {
         VoterGroup config = view.record().config();
         return view.wantedNodes().stream()
                 .filter(node -> config.named(node.name()).isEmpty())
-                // Skip the replica that the rolling update replaces next; it becomes a voter afterwards. Add all others
-                // now, because the update proceeds only while they are voters.
+                // Do not give a vote yet to the replica that the rolling update is about to replace. All other replicas
+                // need one now, because the update waits until they are voters.
                 .filter(node -> !RollingUpdate.nextReplica(view).equals(Optional.of(node)))
                 .flatMap(node -> syncedLearner(view, node.name()).stream())
                 .findFirst()
@@ -118,8 +122,8 @@ final class VoterPlan {
                         voter.isNamed() ? voter.name() + " is scaled away" : "no node has disk " + voter.nodeId()));
     }
 
-    /// Whether the voter was scaled down. One known only by node ID may still be any desired node that has not
-    /// responded.
+    /// Whether a scale-down has removed this voting node. If its name is unknown, that is certain only once all
+    /// desired nodes have responded, because it could be any of them.
     private static boolean isScaledAway(ClusterView view, Voter voter) {
         return voter.isNamed()
                 ? !view.intent().wants(voter.name())

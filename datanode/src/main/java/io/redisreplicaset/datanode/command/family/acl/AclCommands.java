@@ -206,7 +206,8 @@ public final class AclCommands {
         in.reply().ok();
     }
 
-    /// Reads the ACL SETUSER arguments. Rejects them before parsing if they alone could exceed the memory limit.
+    /// Reads the user name and rules of ACL SETUSER. Rejects them before parsing if their estimated size exceeds
+    /// the memory limit for all ACL users.
     private static List<String> nameAndRules(Invocation in) {
         for (int i = 2; i < in.count(); i++) {
             in.secret(i);

@@ -6,8 +6,8 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import java.util.List;
 
-/// Restricts ACL SETUSER and ACL DELUSER on a replica set member. A client may add local users, but may not change
-/// users from the spec or allow passwordless access to a member that requires a password.
+/// Restricts ACL SETUSER and ACL DELUSER on a node in a replica set. Clients may add users to this node. They may not
+/// change users defined in the RedisReplicaSet spec, or enable passwordless login where a password is required.
 final class MemberUsers {
     private MemberUsers() {}
 
@@ -18,10 +18,12 @@ final class MemberUsers {
         }
     }
 
-    /// Rejects the ACL rule `nopass` on a replica set member that requires passwords. Besides opening access, a
-    /// passwordless `default` user would make `protected-mode` lock out the operator and the other data nodes.
+    /// Rejects the ACL rule `nopass` on a replica set member that requires passwords.
     ///
-    /// @throws ErrorReply if the rules would allow a passwordless login although a password is required now
+    /// The rule would let anyone log in. On the `default` user it would also activate `protected-mode`, which
+    /// refuses remote connections, including those of the operator and the other data nodes.
+    ///
+    /// @throws ErrorReply if the rules would allow a passwordless login where a password is now required
     static void requireNoOpenLogin(Invocation in, String name, List<String> rules) {
         if (!in.node().membership().isMember() || rules.stream().noneMatch("nopass"::equalsIgnoreCase)) {
             return;

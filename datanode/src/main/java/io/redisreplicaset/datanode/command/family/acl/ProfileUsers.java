@@ -14,9 +14,9 @@ import java.util.Objects;
 public final class ProfileUsers {
     private ProfileUsers() {}
 
-    /// Creates the operator-managed users. For use only while no client is connected.
+    /// Creates the ACL users listed in the operator's configuration. Call this only while no client is connected.
     ///
-    /// @throws ConfigException naming the user whose rules are invalid
+    /// @throws ConfigException if a user's rules are invalid; the message names the user
     public static void define(Users users, Profile profile) throws ConfigException {
         for (Map.Entry<String, List<String>> each : profile.users().entrySet()) {
             set(users, each.getKey(), each.getValue());
@@ -24,12 +24,13 @@ public final class ProfileUsers {
         users.managed(profile.users().keySet());
     }
 
-    /// Validates the users' ACL rules without applying them.
+    /// Validates the ACL users in a configuration sent by the operator, without applying them.
     public static void check(Users users, Profile profile) throws ConfigException {
         define(new Users(users.commands(), () -> false), profile);
     }
 
-    /// Updates the users to a new runtime configuration. Disconnects only clients that lose their user or a channel.
+    /// Updates the ACL users when the operator sends a new configuration. A client is disconnected only if its user
+    /// is removed, or if it loses access to a channel that it subscribes to.
     public static void change(Invocation in, Profile from, Profile to) throws ConfigException {
         Users users = in.node().access().users();
         for (Map.Entry<String, List<String>> each : to.users().entrySet()) {

@@ -232,8 +232,9 @@ public final class AdminCommands {
             }
             in.node().scripts().endForShutdown();
         } else if (in.node().membership().isMember()) {
-            // A replica set member ignores NOW and NOSAVE. A master that exits without handing over to a replica loses
-            // writes, and a node that exits without saving cannot prove that it kept the writes that it acknowledged.
+            // In a replica set, SHUTDOWN ignores NOW and NOSAVE. With NOW, a master would exit before a replica takes
+            // over, and lose writes. With NOSAVE, the node could not prove after a restart that it still has every
+            // acknowledged write.
             save = NodeControl.SaveOnExit.ALWAYS;
             now = false;
         }

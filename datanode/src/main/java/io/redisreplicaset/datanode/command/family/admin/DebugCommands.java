@@ -37,7 +37,7 @@ final class DebugCommands {
 
     private static final byte[] SET = Ascii.bytes("SET");
 
-    /// The maximum overhead of a SET in the replication stream, excluding its key and value.
+    /// The most bytes that a replicated SET needs in addition to its key and value: the command name and RESP framing.
     private static final int SET_FRAME_BYTES = 48;
 
     private DebugCommands() {}
@@ -151,8 +151,8 @@ final class DebugCommands {
         in.reply().ok();
     }
 
-    /// Sets the size at which a list element gets its own listpack, so that tests reach large-list code with little
-    /// data.
+    /// DEBUG QUICKLIST-PACKED-THRESHOLD: sets the size at which a list element is stored in its own listpack. Tests
+    /// lower it to exercise the code for large lists with little data.
     private static void packedThreshold(Invocation in) {
         require(in, 3);
         try {
@@ -235,8 +235,8 @@ final class DebugCommands {
         try {
             in.node().control().reload(save, flush, merge);
         } finally {
-            // Inside MULTI, the reload has flushed the transaction's earlier writes to the replication stream. Advance
-            // the client's offset so that a later WAIT covers them.
+            // Inside MULTI, DEBUG RELOAD sends the transaction's earlier writes to the replicas. Record the new
+            // replication offset for this client, so that a later WAIT waits for those writes.
             in.client().lastWriteOffset(in.node().replication().offset());
         }
         in.reply().ok();

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 /// Formats a command's [KeySpec]s as the `begin_search` and `find_keys` steps of COMMAND INFO.
 /// https://redis.io/docs/latest/develop/reference/key-specs/
 final class KeySpecReplies {
-    /// @param keyword empty unless this is a keyword search
+    /// The `begin_search` or `find_keys` part of a key spec in COMMAND INFO.
+    ///
+    /// @param keyword the keyword that precedes the keys, such as STREAMS; empty if there is none
     private record Step(String type, String keyword, List<String> names, List<Integer> numbers) {
         static final Step UNKNOWN = new Step("unknown", "", List.of(), List.of());
 
@@ -25,8 +27,11 @@ final class KeySpecReplies {
             return new Step("keyword", word.toUpperCase(Locale.ROOT), List.of("startfrom"), List.of(from));
         }
 
+        /// Builds a key spec's `find_keys` step of type `range`.
+        ///
         /// @param last the last key's index relative to the first; negative counts from the end
-        /// @param share Redis's `limit`: 2 if only half of the remaining arguments are keys
+        /// @param share the `limit` field: 2 if only half of the remaining arguments are keys, as in XREAD;
+        ///     otherwise 0
         static Step range(int last, int step, int share) {
             return new Step("range", "", List.of("lastkey", "keystep", "limit"), List.of(last, step, share));
         }
@@ -36,7 +41,9 @@ final class KeySpecReplies {
         }
     }
 
-    /// @param mayMissKeys the `incomplete` flag: this search does not always find all keys
+    /// One key spec in the COMMAND INFO reply.
+    ///
+    /// @param mayMissKeys whether to report the `incomplete` flag, which means that the spec may not find all keys
     private record Search(KeyUse use, Step begin, Step find, boolean mayMissKeys) {}
 
     private KeySpecReplies() {}

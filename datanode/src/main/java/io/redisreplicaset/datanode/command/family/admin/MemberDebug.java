@@ -9,13 +9,18 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Restricts DEBUG on a replica set member. Elections trust a member's replication offset to describe its data, so no
-/// subcommand may change one without the other, or leave a fault that the operator cannot detect.
+/// Rejects the DEBUG subcommands that are unsafe on a node in a replica set.
+///
+/// A failover compares nodes by replication offset, so a node's data and its offset must always change together. DEBUG
+/// must also not inject a fault that the operator cannot detect.
 final class MemberDebug {
     private MemberDebug() {}
 
-    /// Makes DEBUG POPULATE count as a write on a replica set member, where it is replicated and so needs a
-    /// writable master. An empty set of flags means "a write"; null keeps DEBUG's usual flags.
+    /// Makes DEBUG POPULATE count as a write in a replica set. There its keys are replicated, so it must run on a
+    /// writable master.
+    ///
+    /// The result is read as script flags: an empty set lacks `no-writes`, and so marks a write. Null leaves
+    /// DEBUG's flags unchanged.
     static @Nullable Set<ScriptFlag> declaration(ServerContext node, Request request) {
         return node.membership().isMember() && request.is(1, "populate") ? Set.of() : null;
     }

@@ -72,9 +72,9 @@ public final class BitCommands {
         return checkedOffset(in, in.request().asLong(2));
     }
 
-    /// Zero-extends a string to include `bit`, and makes it editable in place.
+    /// Pads a string with zero bytes until it contains the bit offset `bit`, and makes it editable in place.
     ///
-    /// @param key the key in argument 1; null to create it
+    /// @param key the command's key; null if it does not exist yet, in which case it is created
     static StoredKey withBit(Invocation in, @Nullable StoredKey key, long bit) {
         long bytes = bit / 8 + 1;
         if (bytes > Strings.MAX_BYTES) {

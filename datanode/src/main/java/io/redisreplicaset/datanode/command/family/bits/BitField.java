@@ -48,11 +48,12 @@ record BitField(boolean isSigned, int bits) {
         return isSigned ? number << above >> above : number << above >>> above;
     }
 
-    /// Adds `added` to `number` and applies the overflow mode. SET passes 0 to only fit the value to the field.
+    /// Adds `added` to `number`, and applies the OVERFLOW mode if the sum does not fit the field. BITFIELD SET adds
+    /// 0, just to apply the mode to its new value.
     ///
-    /// @param number within the field's range unless `added` is 0; for an unsigned field, negative counts as too
+    /// @param number must fit the field, unless `added` is 0. In an unsigned field, a negative number counts as too
     ///     large
-    /// @return null on overflow in FAIL mode
+    /// @return the field's new value; null on overflow in FAIL mode
     @Nullable
     Long sum(long number, long added, Overflow overflow) {
         boolean isAbove = isSigned ? isAbove(number, added) : number < 0 || added > max() - number;
@@ -67,9 +68,10 @@ record BitField(boolean isSigned, int bits) {
         };
     }
 
-    /// Whether `number + added` exceeds the maximum of a signed field. Reproduces a Redis quirk, so that
-    /// replication to or from Redis gives identical data: if `max() - number` overflows, a very negative number
-    /// counts as too large.
+    /// Whether `number + added` exceeds the maximum of a signed field.
+    ///
+    /// A very negative `number` also counts as too large, because `max() - number` overflows. Redis has the same
+    /// bug. It is kept so that replication to or from Redis gives identical data.
     private boolean isAbove(long number, long added) {
         boolean isPossible = bits < 64 || (number >= 0 && added > 0);
         return number > max() || (isPossible && added > max() - number);

@@ -188,8 +188,8 @@ final class BitFieldCommands {
         for (Step step : steps) {
             changes += execute(in, key, step) ? 1 : 0;
         }
-        // Growing the string counts as a change even if no field changed, so that it is replicated. Redis omits this
-        // when every operation fails, and its replicas then diverge.
+        // If BITFIELD grew the string, replicate the command even if no field changed. Redis does not do this when
+        // every operation fails, so its replicas end up with a shorter string.
         if (changes > 0 || grows) {
             in.touched(1);
             in.event(KeyspaceEvents.STRING, "setbit", 1);

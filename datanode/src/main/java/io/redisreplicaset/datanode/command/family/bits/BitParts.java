@@ -15,7 +15,7 @@ final class BitParts {
 
     BitParts(StoredString string) {
         this.string = string;
-        // The buffer is read as longs, so round its size up to a non-zero multiple of 8 bytes.
+        // The buffer is read 8 bytes at a time, so round its size up to a multiple of 8 (at least 8).
         this.part = new byte[Math.min(PART_BYTES, (string.length() | 7) + 1)];
     }
 
@@ -31,7 +31,8 @@ final class BitParts {
         return end / Long.BYTES;
     }
 
-    /// Masks the buffered bits before `firstBit` and after `lastBit` by setting them to `value`.
+    /// Sets the bits outside the range `firstBit` to `lastBit` to `value`, so that a count or search ignores them.
+    /// Only the buffered copy of the string changes.
     private void overwriteEnds(long from, int bytes, long firstBit, long lastBit, boolean value) {
         long start = 8 * from;
         if (firstBit > start) {

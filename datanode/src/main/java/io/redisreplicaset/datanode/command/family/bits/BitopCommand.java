@@ -26,7 +26,8 @@ final class BitopCommand {
     /// Longer results are computed in chunks of this size, so that they are never entirely on the heap.
     private static final int PART_BYTES = ChunkedStringBuilder.MIN_BYTES - 1;
 
-    /// Combining this many bytes takes about as long as looking up one element.
+    /// BITOP counts this many bytes as one step of work towards the command time limit. They take about as long as
+    /// one element lookup.
     private static final int BYTES_PER_STEP = 256;
 
     private BitopCommand() {}

@@ -31,7 +31,8 @@ final class ClientCommands {
     /// Client names are limited because they are on the heap, and outlive the connection in the slow log and ACL log.
     private static final int MAX_NAME_CHARACTERS = 1024;
 
-    /// The longest CLIENT PAUSE on a replica set member, because it stalls a master's clients or a replica's acks.
+    /// In a replica set, CLIENT PAUSE is capped at this duration. A paused master blocks its clients, and a paused
+    /// replica stops acknowledging writes.
     private static final long MAX_MEMBER_PAUSE_MILLIS = 60_000;
 
     private ClientCommands() {}
@@ -250,7 +251,8 @@ final class ClientCommands {
         } else if (in.count() != 2) {
             throw ErrorReply.syntax();
         }
-        // Write each line directly to the reply, whose size is limited: thousands of lines take megabytes.
+        // Write each line straight into the reply buffer, which enforces a size limit. With thousands of clients, the
+        // list takes megabytes.
         int mark = in.reply().length();
         for (Client client : in.node().clients().all()) {
             if (wanted.test(client)) {
@@ -290,8 +292,8 @@ final class ClientCommands {
             in.reply().ok();
             return;
         }
-        // Internal connections can be killed only by id and from loopback. The `rrs local` tool does that to simulate a
-        // network partition.
+        // Connections from the operator and heartbeat connections can be killed only with CLIENT KILL ID from
+        // localhost. The `rrs local` tool uses this to simulate a network partition.
         boolean mayKillControlLink = in.is(2, "id") && in.client().connection().isLoopback();
         Predicate<Client> wanted = client -> mayKillControlLink || !isControlLink(client);
         boolean sparesMe = true;
@@ -364,8 +366,9 @@ final class ClientCommands {
         return killed;
     }
 
-    /// Whether this is the operator's connection or another data node's heartbeat connection. CLIENT KILL skips
-    /// these, because closing them would make a healthy master look dead.
+    /// Whether this connection is used to monitor this node: it comes from the operator, or carries another data
+    /// node's heartbeats. CLIENT KILL skips such connections, because closing them would make a healthy master look
+    /// dead.
     private static boolean isControlLink(Client client) {
         return client.isControl() && client.kind() == Client.Kind.NORMAL;
     }

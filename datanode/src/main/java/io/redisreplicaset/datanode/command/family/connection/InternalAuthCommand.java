@@ -8,8 +8,12 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 
-/// Challenge-response authentication for internal users: `AUTH <user> HELLO-1 <nonce>`, then `AUTH <user> PROOF-1
-/// <proof>`. For manual access, use `AUTH replicaset <password>`.
+/// The challenge-response login used by the operator, other data nodes and backup jobs. It has two steps:
+///
+/// 1. `AUTH <user> HELLO-1 <nonce>` returns a challenge.
+/// 2. `AUTH <user> PROOF-1 <proof>` answers it.
+///
+/// To log in by hand, use `AUTH replicaset <password>` instead.
 final class InternalAuthCommand {
     /// The length of an internal login, `AUTH <user> <step> <argument>`. No standard Redis AUTH has this many words.
     private static final int WORDS = 4;

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command.family.geo;
 
-/// A cell of the geohash grid. Each step of precision halves the cells in both directions.
+/// A cell of the geohash grid. Each step of precision halves a cell's width and height.
 ///
-/// A cell's number interleaves the bits of its column and row, and is a prefix of the numbers of all cells inside it. A
-/// score is a cell number at [#MAX_STEPS] precision, so the members of a cell form one score range.
+/// A cell's geohash interleaves the bits of its column and row. A location's sorted set score is its geohash at full
+/// precision ([#MAX_STEPS]). All scores inside a cell start with the cell's geohash, so they form one contiguous range.
 ///
 /// @param column counted from the west
 /// @param row counted from the south
@@ -41,7 +41,8 @@ record GeoCell(long column, long row, int steps) {
         return Long.expand(column, COLUMN_BITS) | Long.expand(row, ROW_BITS);
     }
 
-    /// The lowest score in this cell. The cell's range ends before the lowest score of the next cell number.
+    /// The lowest sorted set score of any location in this geohash cell. The cell's scores run up to `endScore()`,
+    /// exclusive.
     long score() {
         return number() << (2 * (MAX_STEPS - steps));
     }
@@ -50,10 +51,11 @@ record GeoCell(long column, long row, int steps) {
         return (number() + 1) << (2 * (MAX_STEPS - steps));
     }
 
-    /// The cell at the given column and row offset, wrapping around at the map's edges.
+    /// The cell that lies `east` columns and `north` rows away from this one. The grid wraps around at the map's
+    /// edges.
     ///
-    /// A point exactly on the map's edge has an out-of-range column or row, so a search from it can miss members.
-    /// Redis has the same flaw. It is kept so that a replicated search stores the same result on both servers.
+    /// A search centred exactly on the map's edge can miss locations, because its column or row is out of range.
+    /// Redis has the same bug. It is kept so that a replicated search stores the same result on both servers.
     GeoCell neighbour(int east, int north) {
         return new GeoCell(moved(column, east), moved(row, north), steps);
     }
@@ -88,8 +90,10 @@ record GeoCell(long column, long row, int steps) {
                 Math.clamp((south() + north()) / 2, -GeoPoint.MAX_LATITUDE, GeoPoint.MAX_LATITUDE));
     }
 
-    /// The standard geohash string. The standard covers latitudes up to 90 degrees, so the position is re-encoded. The
-    /// last character is always 0 because a score has only 52 bits.
+    /// Returns the 11-character string that GEOHASH replies with.
+    ///
+    /// The position is re-encoded, because standard geohashes cover latitudes up to 90 degrees and stored scores
+    /// only about 85. The last character is always `0`, because a score's 52 bits fill only ten characters.
     String geohash() {
         long number = of(centre(), MAX_STEPS, 90).number();
         StringBuilder text = new StringBuilder();

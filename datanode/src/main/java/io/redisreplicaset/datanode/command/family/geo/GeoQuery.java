@@ -229,7 +229,7 @@ final class GeoQuery {
         }
     }
 
-    /// The search area; null if there is no centre because the key is missing.
+    /// The circle or box to search. Null if the search is centred on a member of a key that does not exist.
     @Nullable
     GeoShape shape() {
         if (centre == null) {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Finds the members of a sorted set that lie in a shape.
 final class GeoSearch {
-    /// A search with ANY scans members in batches of this size before checking whether it has enough.
+    /// A geo search with `COUNT n ANY` reads this many members at a time, and stops once it has found n matches.
     private static final int BATCH_SIZE = 64;
 
     private final SortedSetValue set;
@@ -17,13 +17,13 @@ final class GeoSearch {
     private final GeoQuery query;
     private final HeapBudget budget;
 
-    /// The number of matches at which the search stops: COUNT with ANY, otherwise unlimited.
+    /// The search stops after this many matches. It is n for `COUNT n ANY`, and unlimited otherwise.
     private final long max;
 
     private final List<Found> found = new ArrayList<>();
 
     /// @param distance metres from the centre
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // the array field is safe, because equals() is never called
     record Found(byte[] member, double score, GeoPoint point, double distance) {
         static final Comparator<Found> NEAREST = Comparator.comparingDouble(Found::distance);
     }

@@ -93,15 +93,17 @@ sealed interface GeoShape permits GeoShape.Circle, GeoShape.Box, GeoPolygon {
         return cells;
     }
 
-    /// Adds a neighbouring cell if the search area reaches it. Skips a repeat of the previous cell: in a coarse
-    /// grid, opposite neighbours wrap around to the same cell.
+    /// Adds a neighbouring cell to the search if the search area overlaps it.
+    ///
+    /// A cell that equals the previous one is skipped. This happens in a very coarse grid, where the east and west
+    /// neighbours, for example, wrap around to the same cell.
     private static void add(List<GeoCell> cells, boolean isReached, GeoCell cell) {
         if (isReached && !cells.getLast().equals(cell)) {
             cells.add(cell);
         }
     }
 
-    /// The geohash precision at which a cell is about as large as the shape.
+    /// Chooses the geohash precision at which one grid cell is about as large as the search area.
     private int steps() {
         if (reach() == 0) {
             return GeoCell.MAX_STEPS;

@@ -22,7 +22,7 @@ import java.util.Locale;
 ///
 /// @see <a href="https://redis.io/docs/latest/commands/hexpire/">HEXPIRE</a>
 final class FieldExpiryCommands {
-    // The reply code for a hash field that does not exist. The other per-field reply codes follow.
+    // The reply code for a hash field that does not exist.
     private static final int NO_FIELD = -2;
     private static final int NO_TTL = -1;
     private static final int NOT_ALLOWED = 0;

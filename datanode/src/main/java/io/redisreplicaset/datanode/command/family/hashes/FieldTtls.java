@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Argument parsing and propagation shared by the hash field TTL commands.
+/// Shared code that parses and replicates the hash field TTL commands, such as HEXPIRE and HSETEX.
 ///
-/// Values and TTLs are propagated separately: TTLs only as HPEXPIREAT and HPERSIST, everything else as commands that
+/// TTL changes are replicated as HPEXPIREAT or HPERSIST. Value changes are replicated separately as HSET or HDEL, which
 /// all Redis versions know.
 final class FieldTtls {
     /// The error for a `numfields` argument that is not a positive integer.
@@ -31,7 +31,8 @@ final class FieldTtls {
 
     private static final long FRAME_BYTES = 64;
 
-    /// The latest field expiry time that Redis accepts, in Unix milliseconds: it reserves 2 of its 48 bits.
+    /// The latest expiry time of a hash field, in Unix milliseconds. Redis stores the time in 48 bits and reserves
+    /// 2 of them, which leaves 46.
     private static final long LATEST = (1L << 46) - 1;
 
     private FieldTtls() {}
@@ -74,7 +75,7 @@ final class FieldTtls {
             if (given > LATEST / millis || given * millis > LATEST - start) {
                 throw ErrorReply.invalidExpire(in.spec().name());
             }
-            return Math.max(1, start + given * millis); // 0 would mean no TTL
+            return Math.max(1, start + given * millis); // at least 1, because an expiry time of 0 means "no TTL"
         }
     }
 
@@ -108,7 +109,8 @@ final class FieldTtls {
         }
     }
 
-    /// Whether this expiry time deletes the field immediately. Never on a replica, which waits for the master's HDEL.
+    /// Whether this expiry time has passed, so that the hash field must be deleted now. Always false on a replica,
+    /// which waits for the master's HDEL instead.
     static boolean isPast(Invocation in, long time) {
         return time <= in.nowMillis()
                 && !in.client().isUpstream()
@@ -132,7 +134,8 @@ final class FieldTtls {
         return hash.remove(request.buffer(), request.offset(index), request.length(index));
     }
 
-    /// Signals and propagates that fields got a new expiry time, or lost their TTL ([HashValue#NO_TTL]).
+    /// Sends notifications for a TTL change of hash fields, and replicates the change. `time` is the new expiry
+    /// time, or [HashValue#NO_TTL] if the TTL was removed.
     static void changed(Invocation in, long time, List<byte[]> fields) {
         in.event(KeyspaceEvents.HASH, time == HashValue.NO_TTL ? "hpersist" : "hexpire", 1);
         in.touched(1);

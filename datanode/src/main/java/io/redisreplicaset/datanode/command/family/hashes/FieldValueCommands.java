@@ -130,7 +130,7 @@ final class FieldValueCommands {
 
     /// The HSETEX options before the FIELDS keyword.
     private static final class Options {
-        /// NX and XX (from Valkey) test the key; FNX and FXX test the fields.
+        /// The NX option (from Valkey): set the fields only if the key does not exist. FNX tests the fields instead.
         boolean onlyIfNoKey;
 
         boolean onlyIfKey;

@@ -225,8 +225,10 @@ public final class HashCommands {
         }
     }
 
-    /// Whether the write overwrites an expired field that is not deleted yet. A replica would treat that field as live,
-    /// so the caller propagates the resulting value instead of the command.
+    /// Whether the hash field being written has expired but is not yet deleted.
+    ///
+    /// A replica still sees such a field's old value, so a command like HINCRBY would give a different result
+    /// there. The caller therefore replicates an HSET of the final value.
     static boolean replacesExpired(Invocation in, @Nullable HashValue hash, int index) {
         Request request = in.request();
         return hash != null && hash.isExpired(request.buffer(), request.offset(index), request.length(index));

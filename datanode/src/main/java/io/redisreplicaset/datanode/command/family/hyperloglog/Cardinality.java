@@ -10,7 +10,9 @@ final class Cardinality {
 
     private Cardinality() {}
 
-    /// @param registersOfValue a histogram of the register values, from 0 to the number of hash bits plus one
+    /// Estimates the number of distinct elements in a HyperLogLog.
+    ///
+    /// @param registersOfValue a histogram: entry i is the number of registers whose value is i (0 to 51)
     static long estimate(int[] registersOfValue) {
         int bits = HyperLogLog.MAX_VALUE - 1;
         double registers = HyperLogLog.REGISTERS;
@@ -22,7 +24,8 @@ final class Cardinality {
         return Math.round(ALPHA * registers * registers / sum);
     }
 
-    /// Corrects for registers that are still empty.
+    /// The estimator's correction term for HyperLogLog registers that are still 0. `share` is their fraction of all
+    /// registers.
     private static double sigma(double share) {
         if (share == 1) {
             return Double.POSITIVE_INFINITY;
@@ -40,7 +43,8 @@ final class Cardinality {
         return sum;
     }
 
-    /// Corrects for saturated registers.
+    /// The estimator's correction term for HyperLogLog registers that have reached the maximum value. `share` is
+    /// the fraction of registers below the maximum.
     private static double tau(double share) {
         if (share == 0 || share == 1) {
             return 0;

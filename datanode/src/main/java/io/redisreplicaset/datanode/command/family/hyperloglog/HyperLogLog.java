@@ -22,10 +22,11 @@ final class HyperLogLog {
     static final int REGISTERS = 1 << 14;
     static final int DENSE_BYTES = HEADER_BYTES + REGISTERS * 6 / 8;
 
-    /// The longest valid string: sparse encoding with a two-byte run for every register.
+    /// The maximum size of a valid HyperLogLog. The worst case is the sparse encoding with two bytes per register.
     static final int MAX_BYTES = HEADER_BYTES + 2 * REGISTERS;
 
-    /// The maximum register value: 14 of the 64 hash bits select the register, and all the others are 0.
+    /// The maximum register value. Of the 64 hash bits, 14 select the register. The value is the number of trailing
+    /// zeros in the other 50 bits, plus one.
     static final int MAX_VALUE = 64 - 14 + 1;
 
     static final int ENCODING_AT = 4;
@@ -43,13 +44,14 @@ final class HyperLogLog {
     private static final int MAX_RUN_OF_VALUES = 4;
     private static final int MAX_SPARSE_VALUE = 32;
 
-    /// The number of sparse runs checked for merging after an update.
+    /// The sparse encoding is run-length encoded. After an update, this many runs are checked for equal neighbours
+    /// that can be merged.
     private static final int MERGE_SCAN_RUNS = 5;
 
     private final byte[] bytes = new byte[MAX_BYTES + 4];
     private int length;
 
-    /// The byte range of the registers modified since the buffer was loaded.
+    /// The start of the byte range that has been modified since this HyperLogLog was loaded from its key.
     private int changedFrom;
 
     private int changedTo;
@@ -73,7 +75,7 @@ final class HyperLogLog {
         fill(HEADER_BYTES + putZeros(HEADER_BYTES, REGISTERS));
     }
 
-    /// Resets the state for a new string, which the caller has copied into [#bytes].
+    /// Call this after copying a stored HyperLogLog into [#bytes]. It records the length and marks nothing as modified.
     void fill(int itsLength) {
         length = itsLength;
         changedFrom = length;
@@ -97,7 +99,7 @@ final class HyperLogLog {
     }
 
     int changedTo() {
-        // Clamp to the length: merging runs of the sparse encoding may have shortened the string after the change.
+        // The sparse encoding may have shrunk since the change was recorded, so stop at its current length.
         return Math.min(changedTo, length);
     }
 
@@ -326,8 +328,8 @@ final class HyperLogLog {
         }
     }
 
-    /// Merges adjacent runs of equal value, starting at `from`. Checks exactly the runs that Redis checks, so that the
-    /// encoding stays byte-identical.
+    /// Compacts the sparse encoding by merging adjacent runs of equal registers, starting at byte `from`. It merges
+    /// exactly the runs that Redis would, so that both servers store identical bytes.
     private void join(int from) {
         int at = from;
         for (int i = 0; i < MERGE_SCAN_RUNS && at < length; i++) {

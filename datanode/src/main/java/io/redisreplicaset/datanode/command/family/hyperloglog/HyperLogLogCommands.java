@@ -21,8 +21,8 @@ import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.text.Ascii;
 import org.jspecify.annotations.Nullable;
 
-/// The HyperLogLog commands. Each copies a key's string into the reusable buffer [#scratch], and writes back its
-/// changes.
+/// The HyperLogLog commands, such as PFADD and PFCOUNT. Each works on a copy of the key's value in a reusable buffer
+/// ([#scratch]), and then writes any changes back to the key.
 public final class HyperLogLogCommands {
     private final HyperLogLog scratch = new HyperLogLog();
 
@@ -110,7 +110,7 @@ public final class HyperLogLogCommands {
         return scratch.isDense();
     }
 
-    /// Writes the buffer's changes back to the key.
+    /// Stores the modified working copy of a HyperLogLog back in its key.
     private void write(Invocation in, int keyIndex, @Nullable StoredKey key, boolean wasDense) {
         if (key == null || key.string().length() != scratch.length() || wasDense != scratch.isDense()) {
             in.setEdited(keyIndex, scratch.bytes(), scratch.length(), StoredKey.SAME_EXPIRY);
@@ -175,8 +175,8 @@ public final class HyperLogLogCommands {
         in.reply().integer(scratch.estimate());
     }
 
-    /// Whether PFCOUNT may cache its estimate in the key's value. That is a write, so a replica in a replica set
-    /// does it only for a PFCOUNT that comes from its master.
+    /// Whether PFCOUNT may store its estimate in the HyperLogLog's header. Storing it changes the value. So in a
+    /// replica set, a replica does this only when it replays a PFCOUNT from its master.
     private static boolean mayCacheEstimate(Invocation in) {
         return !in.node().membership().isMember()
                 || in.client().isUpstream()
@@ -246,7 +246,9 @@ public final class HyperLogLogCommands {
         }
     }
 
-    /// @return whether it was not dense before
+    /// Converts the key's HyperLogLog to the dense encoding.
+    ///
+    /// @return false if it was already dense
     private boolean makeDense(Invocation in, StoredKey key) {
         if (scratch.isDense()) {
             return false;

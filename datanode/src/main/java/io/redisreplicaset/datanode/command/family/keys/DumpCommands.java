@@ -140,10 +140,10 @@ final class DumpCommands {
         }
         put(value, given == 0 ? StoredKey.NO_EXPIRY : Math.max(0, end));
         if (before != null) {
-            in.event(KeyspaceEvents.NEW_KEY, "new", 1); // REPLACE counts as creating a new key
+            in.event(KeyspaceEvents.NEW_KEY, "new", 1); // RESTORE REPLACE sends "new" although the key existed
         }
-        // Find the restored key without expiry checks. A normal lookup would delete its expired hash fields, and
-        // replicas would receive those deletions before the RESTORE.
+        // Look up the restored key without checking expiry. A normal lookup would delete any expired hash fields.
+        // Replicas would then receive those deletions too early, before the RESTORE itself.
         StoredKey stored = in.database().find(in.bytes(1));
         if (stored != null) {
             in.database().restoreAccessStats(stored, options.idleSeconds, (int) options.frequency);
@@ -176,7 +176,7 @@ final class DumpCommands {
             }
         }
         if (!isGood) {
-            // The client gets only a generic error, because the details would not help it.
+            // Log why the payload is invalid. The client gets only a generic error, as it cannot use the details.
             in.node().control().logVerbose("RESTORE: integrity check failed: " + fault);
             throw new ErrorReply("ERR Bad data format");
         }

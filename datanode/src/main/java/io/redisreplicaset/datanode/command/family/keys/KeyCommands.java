@@ -22,8 +22,8 @@ import java.util.Objects;
 
 /// Generic key commands, such as DEL, EXISTS, TYPE, RENAME, COPY and MOVE.
 public final class KeyCommands {
-    /// COPY measures every element, not a sample, to reserve memory in advance. A sample could miss large elements,
-    /// and a copy cannot be aborted halfway if memory runs out.
+    /// COPY sizes its source by measuring every element, because a sample could miss large ones. It must reserve
+    /// enough memory up front, since a copy cannot be aborted halfway.
     private static final int COPY_SAMPLES = Integer.MAX_VALUE;
 
     private KeyCommands() {}
@@ -243,8 +243,8 @@ public final class KeyCommands {
             in.node().events().emit(KeyspaceEvents.NEW_KEY, "new", key, target.index());
         }
         in.node().watches().touched(target, key, 0, key.length);
-        // A writable replica must itself expire the keys that its clients write. The engine registers such keys only in
-        // the client's selected database, so register the COPY or MOVE target here.
+        // The master never expires a key that a client wrote directly to a replica, so mark the key for local expiry.
+        // That is automatic only in the client's selected database, and COPY or MOVE may write to another one.
         if (in.node().replication().isReplica() && !in.client().isUpstream()) {
             target.expireLocally(Objects.requireNonNull(target.find(key)));
         }

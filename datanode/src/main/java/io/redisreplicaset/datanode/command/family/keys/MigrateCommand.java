@@ -182,7 +182,8 @@ final class MigrateCommand {
 
     /// Encodes the RESTORE request that sends one key to the target.
     private static byte[] restore(Invocation in, int keyIndex, StoredKey key, boolean replaces) {
-        // Limit the request to half the free heap budget, because a growing buffer briefly exists twice.
+        // The RESTORE request may use only half of the free heap budget, because resizing its buffer briefly needs both
+        // the old and the new array.
         long max = in.node().clients().queryBufferBudget().freeBytes() / 2;
         RespWriter request = new RespWriter(512, Math.clamp(max, 512, Integer.MAX_VALUE - 8));
         try {
@@ -232,7 +233,9 @@ final class MigrateCommand {
         in.reply().ok();
     }
 
-    /// @return the number of accepted keys that were modified locally during the transfer
+    /// Deletes the keys that the target server accepted, except those modified here during the transfer.
+    ///
+    /// @return the number of such modified keys
     private static int deleteAccepted(Invocation in, KeyMigration transfer) {
         int changed = 0;
         List<byte[]> deletion = new ArrayList<>();
@@ -244,7 +247,8 @@ final class MigrateCommand {
             }
             StoredKey key = in.lookupWrite(keyIndex);
             if (transfer.wasChanged(i)) {
-                // A key that merely expired is not a conflict, because it expires on the target too.
+                // Do not report a key as modified if it only expired during MIGRATE. Its copy on the target expires
+                // too.
                 boolean isExpired = key == null && transfer.isExpired(i, in.nowMillis());
                 changed += isExpired ? 0 : 1;
             } else if (key != null) {

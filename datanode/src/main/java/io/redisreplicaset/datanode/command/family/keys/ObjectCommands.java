@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 
 /// The OBJECT command: a key's encoding, reference count and LRU/LFU data.
 final class ObjectCommands {
-    /// Redis shares the objects of integers below this value, and reports their refcount as INT_MAX.
+    /// Redis keeps one shared object for each integer below this value. OBJECT REFCOUNT returns INT_MAX for them.
     private static final int SHARED_NUMBERS = 10_000;
 
     private static final String ON_SWITCHING =

@@ -7,8 +7,8 @@ import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a DUMP payload as a bulk string reply. The first 512 KiB or so go into the heap reply buffer and the rest
-/// into off-heap chunks, so that a large value does not exhaust the heap.
+/// Writes the reply to DUMP. About the first 512 KiB go into the normal reply buffer. The rest goes into off-heap
+/// memory, so that a large value does not exhaust the Java heap.
 final class PayloadReply implements DumpPayload.Sink {
     private static final int CHUNK_BYTES = SharedBytes.MIN_BYTES;
 

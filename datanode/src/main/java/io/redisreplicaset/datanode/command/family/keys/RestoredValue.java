@@ -64,7 +64,7 @@ final class RestoredValue implements RdbVisitor {
         return value == null || (!value.hasDuplicates() && value.value().size() > 0);
     }
 
-    /// Stores the value under the key in argument 1.
+    /// Stores the decoded value under the key that the RESTORE request names.
     void put(long expireAt) {
         if (filled != null) {
             in.put(1, filled, expireAt);

@@ -12,10 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /// SCAN, KEYS and RANDOMKEY: commands that iterate over or sample the keyspace.
 final class ScanCommands {
-    /// The heap limit for one SCAN call, regardless of COUNT. The last cursor step may exceed it.
+    /// One SCAN call stops once its keys take this many bytes, whatever its COUNT. It may overshoot, because the
+    /// limit is checked only after each advance of the cursor.
     private static final int MAX_GATHERED_BYTES = 4 * 1024 * 1024;
 
-    /// The heap overhead per collected key, excluding its name.
+    /// The estimated heap overhead of each key that SCAN collects, in addition to the bytes of its name.
     private static final int KEY_BYTES = 32;
 
     /// The number of attempts before RANDOMKEY gives up on finding an unexpired key.
@@ -39,7 +40,8 @@ final class ScanCommands {
         batch.expired.forEach(in::lookupByName);
     }
 
-    /// The keys visited by one SCAN call. Matching keys go directly into the reply, whose size is limited.
+    /// Processes the keys that one SCAN call visits. Matching keys are written straight into the reply buffer,
+    /// which enforces a size limit.
     private static final class ScanBatch {
         final Invocation in;
         final ScanOptions options;
@@ -55,7 +57,7 @@ final class ScanCommands {
 
         void add(StoredKey key) {
             count++;
-            // Commands from the replication stream still see expired keys.
+            // Expired keys are hidden from clients, but not from commands replicated from the master.
             if (key.isExpired(in.nowMillis()) && !in.client().isUpstream()) {
                 bytes += KEY_BYTES + key.length();
                 if (bytes < MAX_GATHERED_BYTES) {
@@ -99,7 +101,8 @@ final class ScanCommands {
             if (drawn == null) {
                 break;
             }
-            // On a master the lookup deletes an expired key, so each attempt leaves fewer of them.
+            // If the chosen key has expired, try another. On a master the lookup also deletes the expired key, so it
+            // cannot be chosen again.
             byte[] key = drawn.bytes();
             if (in.lookupByName(key) != null) {
                 in.reply().bulk(key);

@@ -36,11 +36,12 @@ final class SortCommands {
     /// The memory limit of one SORT. It copies the elements to the Java heap, which is much smaller than the data set.
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
-    /// The heap overhead per element, excluding its bytes and those of its weight.
+    /// The fixed heap overhead of each element that SORT holds. The element's bytes and BY value are counted
+    /// separately.
     private static final int ELEMENT_BYTES = 80;
 
     /// An element and its sort key: a score, or text with ALPHA.
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // the array fields are safe, because equals() is never called
     private record Sorted(byte[] element, double score, byte @Nullable [] text) {}
 
     private static final Comparator<Sorted> BY_SCORE =
@@ -133,8 +134,8 @@ final class SortCommands {
         return switch (value) {
             case ListValue list -> inOrder(in, list, options.descends(), from, end);
             case SortedSetValue set -> inOrder(in, set, options.descends(), from, end);
-            // BY without `*` skips sorting, but a set's iteration order differs between nodes. So sort a set anyway for
-            // STORE and in scripts, where replicas must get the same result.
+            // A BY pattern without `*` means "do not sort". But a Redis set's order differs between nodes. With STORE
+            // or in a script, replicas must get the same result, so the set is sorted anyway.
             default ->
                 (options.targetAt() == 0 && !in.isFromScript()
                                 ? all(in, value).elements
@@ -181,9 +182,8 @@ final class SortCommands {
         private final long maxBytes;
         private long bytes;
 
-        /// Sets the memory limit for one SORT. A client's SORT gets less when the heap is short. A SORT from
-        /// the master always gets the maximum, because a replica must not fail a write that the master has
-        /// executed.
+        /// Sets the memory limit for one SORT. For a client, the limit shrinks when little heap is free. A SORT
+        /// replicated from the master always gets the full limit, because it must not fail on the replica.
         Gathered(Invocation in) {
             maxBytes = in.client().isUpstream()
                     ? MAX_BYTES
@@ -250,7 +250,7 @@ final class SortCommands {
             return 0;
         }
         double score = FloatText.parse(text, from, end - from) + 0.0;
-        return score != 0 && Math.abs(score) < Double.MIN_NORMAL ? Double.NaN : score; // subnormal: ERANGE in C
+        return score != 0 && Math.abs(score) < Double.MIN_NORMAL ? Double.NaN : score; // strtod rejects subnormals
     }
 
     private static void forEachOutput(
@@ -280,7 +280,7 @@ final class SortCommands {
         }
         long size = result.size();
         in.store(options.targetAt(), result, KeyspaceEvents.LIST, "sortstore");
-        in.changed(Math.max(0, size - 1)); // one change per element; store() counted the first
+        in.changed(Math.max(0, size - 1)); // each stored element counts as a change; store() already counted one
         in.reply().integer(size);
     }
 }

@@ -135,7 +135,8 @@ final class ListPops {
         in.changed(count);
     }
 
-    /// The list to pop from; null if the key is missing, or has another type when a blocked client retries.
+    /// Returns the list to pop from, or null if the key is missing. If a blocked client wakes up to find a key of
+    /// another type, this also returns null instead of throwing WRONGTYPE.
     static @Nullable ListValue listFor(Invocation in, @Nullable StoredKey key) {
         boolean isOther =
                 key != null && in.hasWaited() && !key.encoding().type().equals("list");

@@ -69,7 +69,8 @@ final class ListSearch {
         return count[0];
     }
 
-    /// The index of the earliest of the last `max` matches; the list's length if nothing matches.
+    /// Searches backwards from the tail for up to `max` matching elements, and returns the lowest index found.
+    /// Returns the list's length if nothing matches.
     private static long firstOfLast(ListValue list, Predicate<byte[]> isWanted, long max) {
         long[] first = {list.size()};
         long[] count = {0};

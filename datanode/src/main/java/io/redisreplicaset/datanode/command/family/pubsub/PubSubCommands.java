@@ -33,9 +33,11 @@ import org.jspecify.annotations.Nullable;
 
 /// SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants.
 public final class PubSubCommands {
-    /// The reserved channel on which a master announces, in the replication stream, the start of its epoch (like a
-    /// Raft term). Clients may not publish to it even on a standalone node, because a replica set member may
-    /// replicate from that node and would trust the message.
+    /// A reserved Pub/Sub channel. A master publishes to it to tell its replicas that a new epoch (like a Raft
+    /// term) has begun.
+    ///
+    /// Clients may never publish to it, because replicas would trust a forged message. This also holds on a
+    /// standalone node, since a replica set may replicate from one.
     private static final byte[] EPOCH_CHANNEL = HistoryMarker.CHANNEL.getBytes(StandardCharsets.US_ASCII);
 
     private PubSubCommands() {}

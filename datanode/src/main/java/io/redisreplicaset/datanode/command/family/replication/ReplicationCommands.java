@@ -22,7 +22,8 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
-/// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, WAITAOF, and REPLICASET for nodes of a set.
+/// The replication commands: REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT and WAITAOF. Also registers REPLICASET,
+/// the internal command that the operator and the data nodes use.
 public final class ReplicationCommands {
     /// The timeout cap: effectively forever, but without overflow in nanoseconds.
     private static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;

@@ -67,7 +67,7 @@ final class WaitAofCommand implements BlockReason.AckCount {
         return wasAofDisabled() || ((!wantsLocal || isSyncedHere.getAsBoolean()) && !lacksReplicas());
     }
 
-    /// Whether CONFIG SET disabled the AOF during the wait, so that the local fsync will never happen.
+    /// Whether this WAITAOF waits for a local fsync that will never happen, because CONFIG SET has turned the AOF off.
     private boolean wasAofDisabled() {
         return wantsLocal && !settings.isOn(Directives.APPEND_ONLY);
     }

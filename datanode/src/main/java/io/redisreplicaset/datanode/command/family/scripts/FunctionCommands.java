@@ -173,7 +173,7 @@ public final class FunctionCommands {
             }
         }
         FunctionControl functions = in.node().functions();
-        in.reply().reserve(2L * in.request().length(last)); // the reply is the library name, a part of the source
+        in.reply().reserve(2L * in.request().length(last)); // the reply is the library's name, shorter than its code
         try {
             String name = functions.load(in.bytes(last), last > 2, in.client().isUpstream());
             in.changed();
@@ -233,8 +233,8 @@ public final class FunctionCommands {
         }
         FunctionControl functions = in.node().functions();
         try {
-            // In a replica set, a client's restore gets the short timeout of FUNCTION LOAD. A library that barely met
-            // the longer timeout here could miss it on a replica or at restart.
+            // In a replica set, a client's FUNCTION RESTORE gets the short timeout of FUNCTION LOAD. Replicas and
+            // restarts use a longer one. The margin keeps a library accepted here from timing out there.
             boolean isUrgent = in.node().membership().isMember() && !in.client().isUpstream();
             FunctionLibraries restored = functions.restored(payload, isUrgent);
             if (policy.equals("flush")) {

@@ -119,8 +119,8 @@ public final class ScriptCommands {
                                 .help("<script>", "Load a script into the scripts cache without executing it.")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
-                                // Allowed in the replication stream: Redis before 7.0 replicates SCRIPT LOAD and SCRIPT
-                                // FLUSH.
+                                // STREAM_FRAMING lets a replica accept this command from its master. Redis before 7.0
+                                // replicates SCRIPT LOAD and SCRIPT FLUSH.
                                 .flags(NOSCRIPT, STALE, STREAM_FRAMING)
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::load)
@@ -150,8 +150,8 @@ public final class ScriptCommands {
         try {
             run(in, script);
         } finally {
-            // Send the script's source to replicas only after the script has run. Sent earlier, it would be mistaken
-            // for a write made by the script.
+            // Replicate the script's source only after the script has run. Anything queued for replicas earlier would
+            // make it look as if the script had written data.
             in.node().runtimeState().scriptEvaluated(in, script.digest(), source);
         }
     }

@@ -55,10 +55,11 @@ public final class SentinelCommands {
         this.readiness = readiness;
     }
 
-    /// Builds the command table of redis-sentinel 7.0.
+    /// Builds the command table for running as a Sentinel, with the same commands as redis-sentinel 7.0.
     ///
-    /// @param ofNode a data node's command table, whose entries this method reuses and modifies
-    /// @param machine called for each request; returns the state machine with its clock up to date
+    /// @param ofNode a data node's command table. Shared commands such as AUTH are taken from it, and may be
+    ///     modified
+    /// @param machine returns the Sentinel's state, advanced to the current time; called for each request
     public static CommandTable ofSentinel(CommandTable ofNode, Supplier<SentinelMachine> machine) {
         CommandTable table = new SentinelCommands(
                         machine, (subcommand, words) -> machine.get().prepare(subcommand, words))
@@ -69,10 +70,12 @@ public final class SentinelCommands {
         return table;
     }
 
-    /// Builds the command table for a replica set member's Sentinel port, which cannot control the data node.
+    /// Builds the command table for the port on which a data node emulates a Sentinel. It omits commands that could
+    /// control the node, such as SHUTDOWN.
     ///
-    /// @param ofNode a data node's command table, whose entries this method reuses and modifies
-    /// @param emulation called for each request; returns the up-to-date Sentinel emulation
+    /// @param ofNode a data node's command table. Shared commands such as AUTH are taken from it, and may be
+    ///     modified
+    /// @param emulation returns the emulated Sentinel's current state; called for each request
     public static CommandTable ofSet(CommandTable ofNode, Supplier<SentinelEmulation> emulation) {
         CommandTable table = new SentinelCommands(emulation, (_, _) -> () -> true)
                 .table(ofNode)
@@ -125,7 +128,7 @@ public final class SentinelCommands {
         return always(CommandBuilder.like(named(ofNode, name).spec()));
     }
 
-    /// Allows a command in every server state: loading, stale, busy or paused.
+    /// Lets a command run even while the server is loading data, has lost its master, runs a long script or is paused.
     private static CommandBuilder always(CommandBuilder command) {
         return command.flags(LOADING, STALE, ALLOW_BUSY, RUNS_WHILE_PAUSED);
     }
@@ -146,7 +149,7 @@ public final class SentinelCommands {
         }
     }
 
-    /// The deferred reply to a configuration change that needs a DNS lookup before it is saved.
+    /// The pending reply to a SENTINEL command that must wait for a DNS lookup before it can save its change.
     private record Postponed(BooleanSupplier isReady, Supplier<RespValue> answer) implements BlockReason.DeferredReply {
         @Override
         public boolean isKnown() {

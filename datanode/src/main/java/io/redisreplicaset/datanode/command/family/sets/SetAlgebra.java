@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Set intersection, union and difference: SINTER, SUNION, SDIFF and their variants.
 final class SetAlgebra {
-    /// A union of up to this many sets finds duplicates by lookups in the earlier sets, which needs no memory. That
-    /// costs O(members * sets), so larger unions use a temporary set.
+    /// With up to this many sets, SUNION detects duplicates by looking each member up in the earlier sets. That
+    /// needs no extra memory but costs O(members * sets), so with more sets it uses a temporary set instead.
     private static final int FEW_SETS = 4;
 
     private SetAlgebra() {}

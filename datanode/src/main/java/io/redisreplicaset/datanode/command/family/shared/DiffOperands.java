@@ -9,18 +9,20 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Tests membership in the sets or sorted sets that SDIFF and ZDIFF subtract from their first key.
+/// Tests, for SDIFF and ZDIFF, whether a member of the first set is in any of the other sets.
 ///
-/// Looking up each member in each set costs O(members * sets). For one large set and 1,000 small ones that blocks the
-/// main thread for seconds, which could trigger a failover, so in such cases the union of the sets is built first.
+/// Checking each set in turn costs O(members * sets). With one large set and 1,000 small ones, that blocks the server
+/// for seconds and could trigger a failover. In such cases the other sets are first merged into one temporary set.
 public final class DiffOperands {
     /// Adding a member to a set costs about this many lookups.
     private static final int LOOKUPS_PER_ADD = 4;
 
     private DiffOperands() {}
 
-    /// @param members the size of the first set
-    /// @param subtraction receives a predicate that tests whether any of the other sets contains a member
+    /// Runs a set difference with the cheapest way to look members up in `others`.
+    ///
+    /// @param members the size of the set to subtract from
+    /// @param subtraction computes the difference. It is given a test for "is this member in any of `others`?"
     public static void use(
             Invocation in, long members, List<CollectionValue> others, Consumer<Predicate<byte[]>> subtraction) {
         long additions = others.stream().mapToLong(CollectionValue::size).sum();

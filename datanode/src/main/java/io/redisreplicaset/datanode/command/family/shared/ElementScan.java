@@ -29,9 +29,10 @@ public final class ElementScan {
 
     private ElementScan() {}
 
-    /// Runs one scan call. Validates in the same order as Redis: cursor, key type, options.
+    /// Runs one HSCAN, SSCAN or ZSCAN. As in Redis, it checks the cursor first, then the key's type, then the
+    /// options.
     ///
-    /// @param lookup returns the value, or null if the key does not exist
+    /// @param lookup returns the key's value, or null if the key does not exist
     public static <V> void reply(Invocation in, Supplier<@Nullable V> lookup, Steps<V> steps) {
         long _ = ScanOptions.cursor(in.text(CURSOR_AT));
         V value = lookup.get();
@@ -42,7 +43,8 @@ public final class ElementScan {
         }
     }
 
-    /// Writes elements directly to the reply, because a value may be far larger than the heap.
+    /// Writes the scanned elements straight into the reply. They are not collected first, because a collection may
+    /// be far larger than the Java heap.
     private static <V> void reply(Invocation in, ScanOptions options, V value, Steps<V> steps) {
         RespWriter reply = in.reply();
         reply.array(2);

@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /// The subcommand HELP, which many commands have.
 public final class HelpText {
-    /// The HELP handler that lists the subcommands of its parent command.
+    /// Handles a request such as CLIENT HELP, by listing the command's subcommands.
     public static final CommandHandler OF_SUBCOMMANDS = HelpText::listSubcommands;
 
     private HelpText() {}
@@ -42,10 +42,10 @@ public final class HelpText {
         }
     }
 
-    /// Writes the HELP reply for a command that dispatches its own subcommands, such as DEBUG.
+    /// Writes a HELP reply from the given text. Commands that parse their own subcommands, such as DEBUG, use this.
     ///
-    /// @param text for each subcommand, a syntax line in Redis's order and wording, then a description indented by
-    ///     four spaces
+    /// @param text each subcommand's syntax line, followed by its description indented by four spaces. The syntax
+    ///     lines follow Redis's order and wording
     public static void reply(Invocation in, String text) {
         List<String> lines = new ArrayList<>();
         lines.add(in.text(0).toUpperCase(Locale.ROOT) + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 
 /// Random element selection for HRANDFIELD, SRANDMEMBER, ZRANDMEMBER and SPOP.
 public final class RandomElements {
-    /// If more than 1/3 of the elements are requested, a full scan is faster than random sampling.
+    /// If a command asks for more than 1/3 of a collection's elements, one pass over all of them is faster than
+    /// repeated random picks.
     private static final int FULL_SCAN_RATIO = 3;
 
     private static final long MAX_COUNT = Long.MAX_VALUE;

@@ -20,7 +20,7 @@ public record ScanOptions(
         @Nullable KeyBytes pattern,
         @Nullable String type,
         boolean showsValues) {
-    /// One scan call takes at most COUNT times this many cursor steps, even if they find nothing.
+    /// One SCAN call advances its cursor at most 10 * COUNT times. This bounds its work even if it finds no elements.
     public static final int STEPS_FOR_EACH = 10;
 
     private static final int DEFAULT_COUNT = 10;
@@ -51,7 +51,7 @@ public record ScanOptions(
                 throw ErrorReply.syntax();
             }
         }
-        // Cap COUNT: no table holds more, and the step limit would overflow.
+        // Cap COUNT so that multiplying it later cannot overflow. No hash table has more elements than this anyway.
         return new ScanOptions(cursor, Math.min(count, Integer.MAX_VALUE), pattern, type, showsValues);
     }
 

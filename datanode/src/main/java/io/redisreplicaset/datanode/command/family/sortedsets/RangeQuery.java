@@ -25,9 +25,9 @@ record RangeQuery(
         long end,
         long offset,
         long max) {
-    /// The type of the range bounds: ranks, scores or members (lex).
+    /// Whether a sorted set range is given by rank, by score (BYSCORE) or lexicographically (BYLEX).
     enum Kind {
-        /// The range type is not fixed by the command. ZRANGE selects it with BYSCORE or BYLEX, and defaults to ranks.
+        /// The request's options choose the range type, as in ZRANGE: BYSCORE, BYLEX, or by rank if neither is given.
         ANY,
         POSITIONS,
         SCORES,
@@ -93,9 +93,10 @@ record RangeQuery(
         return new RangeQuery(kind, isReversed, showsScores, first, last, 0, 0, offset, max);
     }
 
-    /// Parses one bound of a score range; a `(` prefix makes it exclusive.
+    /// Parses the `min` or `max` of a score range. A `(` prefix makes it exclusive.
     ///
-    /// @param isUpper whether this is the upper bound. An inclusive upper bound sorts after members with that score
+    /// @param isUpper true for `max`. An inclusive `max` is placed after the members with that score, to include
+    ///     them
     private static RangeBound score(byte[] text, boolean isUpper) {
         boolean isOutside = text.length > 0 && text[0] == '(';
         int from = isOutside ? 1 : 0;

@@ -234,7 +234,7 @@ private record Options(DoubleBinaryOperator aggregate, boolean showsScores, bool
     private static DoubleBinaryOperator aggregate(Invocation in, int index) {
         return switch (Ascii.lowerCase(in.text(index))) {
             case "sum", "count" -> SortedSetAlgebra::sum;
-            // Not Math.min: when the scores are 0 and -0, the earlier one must win, but Math.min always returns -0.
+            // If the scores are 0 and -0, keep the one that came first. Math.min would always return -0.
             case "min" -> (before, next) -> next < before ? next : before;
             case "max" -> (before, next) -> next > before ? next : before;
             default -> throw ErrorReply.syntax();
@@ -247,7 +247,9 @@ private record Options(DoubleBinaryOperator aggregate, boolean showsScores, bool
         return Double.isNaN(sum) ? 0 : sum;
     }
 
-    /// @return a new sorted set, which the caller must store or discard
+    /// Computes the union, intersection or difference.
+    ///
+    /// @return a new sorted set, which the caller must store under a key or free
     private static SortedSetValue result(Invocation in, Operation operation, Options options) {
         SortedSetValue result = SortedSetValue.create(in.node().keyspace().values());
         try {

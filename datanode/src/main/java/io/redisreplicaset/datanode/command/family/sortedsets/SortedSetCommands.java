@@ -177,7 +177,7 @@ public final class SortedSetCommands {
         });
     }
 
-    /// As in Redis, ZSCAN on a listpack prints integer scores with all their digits.
+    /// Formats a score for ZSCAN. As in Redis, a listpack-encoded sorted set prints whole numbers without an exponent.
     private static byte[] scanText(double score, boolean isListpack) {
         boolean isInteger = isListpack && score == (long) score && Math.abs(score) < Long.MAX_VALUE;
         return isInteger ? Ascii.bytes(Long.toString((long) score)) : FloatText.bytes(score);

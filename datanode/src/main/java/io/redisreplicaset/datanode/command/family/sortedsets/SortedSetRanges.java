@@ -206,13 +206,15 @@ final class SortedSetRanges {
         in.reply().integer(positions.size());
     }
 
-    /// Whether this is a BYLEX range over members with different scores. Its result then depends on the in-memory
-    /// layout (listpack or tree), which can differ on a replica or after a restart, so it is propagated by rank.
+    /// Whether this range could select different members on a replica or after a restart. That can happen with
+    /// BYLEX when the scores differ, because the result then depends on the encoding (listpack or tree). Such a
+    /// command is replicated with ranks as its bounds.
     private static boolean dependsOnLayout(RangeQuery query, SortedSetValue set) {
         return query.kind() == RangeQuery.Kind.MEMBERS && !set.hasOneScore();
     }
 
-    /// Propagates a range command with the resolved ranks as its bounds, so that replicas select the same members.
+    /// Replicates a range command as a range of ranks, so that replicas select the same members. For example,
+    /// ZREMRANGEBYLEX becomes ZREMRANGEBYRANK.
     ///
     /// @param head the command name and the arguments before the two ranks
     private static void propagateByRank(Invocation in, RangeQuery.Positions positions, byte[]... head) {

@@ -14,14 +14,17 @@ import io.redisreplicaset.datanode.value.StreamReader;
 import io.redisreplicaset.datanode.value.StreamValue;
 import org.jspecify.annotations.Nullable;
 
-/// Applies one command's changes to a consumer group, and propagates them as XCLAIM and XGROUP commands. The original
-/// command is not propagated, because its result depends on the clock and on what other consumers have read.
+/// Applies one command's changes to a consumer group, and replicates them as XCLAIM and XGROUP commands.
+///
+/// Replicas cannot replay the original command (such as XREADGROUP), because its result depends on the clock and on
+/// what other consumers have read.
 final class ConsumerGroupChanges {
-    /// The maximum number of entries delivered at once. Each becomes a propagated XCLAIM, which stays on the heap until
-    /// the command ends. The consumer gets the rest with its next request.
+    /// The most stream entries that one request delivers to a consumer; the next request gets the rest. This bounds
+    /// heap use, because each delivered entry queues an XCLAIM for the replicas until the command ends.
     static final int MAX_ENTRIES = 10_000;
 
-    /// The size of the XCLAIM that [#propagateClaim] propagates, excluding the key, group and consumer names.
+    /// The fixed size of each XCLAIM that [#propagateClaim] sends to replicas. The key, group and consumer names
+    /// are counted separately.
     private static final int XCLAIM_BYTES = 256;
 
     private static final byte[] XCLAIM = Ascii.bytes("XCLAIM");
@@ -53,10 +56,10 @@ final class ConsumerGroupChanges {
         this.group = group;
     }
 
-    /// Returns the named consumer and updates its seen time, creating it if necessary.
+    /// Finds or creates a consumer, and updates its `seen-time`.
     ///
-    /// @param propagatesCreation whether to propagate XGROUP CREATECONSUMER, because no XCLAIM will create it on
-    ///     replicas
+    /// @param propagatesCreation whether to replicate a new consumer with XGROUP CREATECONSUMER. This is
+    ///     unnecessary if an XCLAIM follows, because that also creates the consumer on replicas
     ConsumerReader consumer(byte[] name, boolean propagatesCreation) {
         ConsumerReader present = group.consumer(name);
         if (present != null) {
@@ -72,8 +75,8 @@ final class ConsumerGroupChanges {
         return added;
     }
 
-    /// The consumer that XCLAIM or XAUTOCLAIM assigns entries to. Looked up lazily, so that it is created, or its
-    /// seen time updated, only if an entry is actually claimed.
+    /// Returns the consumer that XCLAIM or XAUTOCLAIM assigns entries to. The lookup creates the consumer or
+    /// updates its `seen-time`, so it is delayed until an entry is actually claimed.
     private ConsumerReader claimant() {
         ConsumerReader known = claimant;
         if (known == null) {
@@ -83,8 +86,8 @@ final class ConsumerGroupChanges {
         return known;
     }
 
-    /// Writes an entry to the reply and assigns it to the claiming consumer. If the reply is full, throws and leaves
-    /// the entry unclaimed.
+    /// Claims one stream entry: writes it to the reply, then assigns it to the new consumer. If the reply would
+    /// exceed its size limit, this throws and the entry keeps its owner.
     ///
     /// @param trailerBytes the space to reserve for the rest of the reply
     void claim(StreamId id, long deliveredMillis, long deliveries, boolean wantsId, long trailerBytes) {
@@ -105,7 +108,7 @@ final class ConsumerGroupChanges {
         in.changed();
     }
 
-    /// Advances the group's last delivered ID and entries-read counter to a newly delivered entry.
+    /// Updates the consumer group's `last-delivered-id` and `entries-read` after the entry `id` was delivered.
     void advanceTo(StreamId id) {
         if (!id.isAfter(group.lastId())) {
             return;
@@ -121,12 +124,13 @@ read = read == Long.MAX_VALUE ? read : read + 1;
         group.delivered(id, read);
     }
 
-    /// The size of the XCLAIM propagated for one entry, given the length of the consumer's name.
+    /// The size in bytes of the XCLAIM command that replicates the delivery of one stream entry. `consumerLength`
+    /// is the length of the consumer's name.
     long propagatedBytes(int consumerLength) {
         return (long) XCLAIM_BYTES + key.length + groupName.length + consumerLength;
     }
 
-    /// Whether the heap budget allows propagating one more claimed entry.
+    /// Whether there is enough heap to claim one more stream entry. Each claim queues an XCLAIM for the replicas.
     boolean mayClaimMore() {
         return new HeapBudget(in).commandsOf(propagatedBytes(in.request().length(3))) > 0;
     }

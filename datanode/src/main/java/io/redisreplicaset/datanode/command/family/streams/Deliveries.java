@@ -15,15 +15,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The entries that one XREADGROUP delivers. The whole reply is written first, and the group is updated afterwards: a
-/// group that advanced past an entry that did not fit the reply would never deliver it.
+/// Collects the entries that one XREADGROUP delivers.
+///
+/// The reply is written first, and only then are its entries marked as delivered. In the opposite order, an entry that
+/// exceeded the reply's size limit would be marked but never sent.
 final class Deliveries {
-    /// Reply space reserved for the RESP headers around the entries already written.
+    /// Bytes kept free in the reply buffer for the RESP array headers, which are inserted after the entries are
+    /// written.
     private static final int FRAME_BYTES = 64;
 
-    /// The entries of one stream that were written to the reply.
+    /// Records how many entries XREADGROUP wrote to its reply for one stream.
     ///
-    /// @param after the ID after which the consumer rereads its pending entries; null for new entries (`>`)
+    /// @param after the ID that the client gave to reread its pending entries; null if it asked for new entries
+    ///     (`>`)
     /// @param claimed the idle entries that precede the new ones, with CLAIM
     private record Written(
             ConsumerGroupChanges work, @Nullable StreamId after, List<PendingEntry> claimed, long entries) {}
@@ -47,8 +51,8 @@ final class Deliveries {
         return streams;
     }
 
-    /// Called before XREADGROUP reads each stream key. If the request names the same key twice, first commits the
-    /// deliveries so far to the group, so that the same entries are not delivered again.
+    /// Called before XREADGROUP reads each stream. If the request names a stream a second time, the entries read so
+    /// far are marked as delivered now. Otherwise the second read would return them again.
     void begin(int keyIndex) {
         if (!keys.add(new KeyBytes(in.bytes(keyIndex)))) {
             commit();
@@ -106,7 +110,8 @@ final class Deliveries {
         return !options.needsNoAcknowledgement() || options.claims();
     }
 
-    /// Writes the consumer's pending entries, including those since deleted from the stream.
+    /// Writes the consumer's pending (unacknowledged) entries to the reply. An entry that was deleted from the
+    /// stream appears as its ID with a null body.
     ///
     /// @param max the maximum number of entries; 0 for all
     void writePending(ConsumerGroupChanges work, StreamId after, long max) {
@@ -149,16 +154,17 @@ final class Deliveries {
 
     // ------------------------------------------------------------------ updating the group
 
-    /// Whether there is memory for this many more pending entries, in addition to those already in the reply.
+    /// Whether there is memory to add this many entries to the group's pending entries list (PEL). The entries that
+    /// this XREADGROUP has already put in its reply are counted too.
     boolean hasMemoryFor(ConsumerGroupChanges work, long entries) {
         return !assignsEntries() || work.group.reservePending(newEntries + entries);
     }
 
-    /// How many more entries XREADGROUP may deliver now. Each is propagated as an XCLAIM, which uses heap budget.
-    /// The consumer gets the rest with its next request.
+    /// How many more entries this XREADGROUP may deliver; the next request gets the rest. The limit exists because
+    /// each delivery queues an XCLAIM for the replicas, which uses heap.
     ///
-    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if none fit and the reply is still empty, which
-    ///     the client would take to mean "no entries"
+    /// @throws io.redisreplicaset.datanode.command.spec.ErrorReply if not even one entry can be delivered. An empty
+    ///     reply would wrongly tell the client that there are no entries
     long maxEntries(ConsumerGroupChanges work) {
         long max = assignsEntries() ? budget.commandsOf(propagatedSize(work)) : Long.MAX_VALUE;
         if (max == 0 && streams == 0) {

@@ -113,7 +113,8 @@ final class GroupClaims {
             return in.longArgument(at + 1, Long.MIN_VALUE, Long.MAX_VALUE, errorText);
         }
 
-        /// Client clocks may be skewed, so a negative or future delivery time is replaced by the current time.
+        /// Sets the delivery time from XCLAIM's IDLE or TIME option. A negative or future time becomes the
+        /// current time, because the client's clock may be wrong.
         private void deliveredAt(long millis) {
             delivered = millis < 0 || millis > in.nowMillis() ? in.nowMillis() : millis;
         }
@@ -153,10 +154,10 @@ final class GroupClaims {
             if (in.dirty() == dirtyBefore && !isFurther) {
                 throw tooLarge;
             }
-            in.reply().truncate(end); // an entry that does not fit the reply is not claimed
+            in.reply().truncate(end); // the reply is full: drop the half-written entry, which stays unclaimed
         }
         if (isFurther && in.dirty() == dirtyBefore) {
-            work.propagateLastId(); // no XCLAIM was propagated that would carry the new LASTID
+            work.propagateLastId(); // nothing was claimed, so replicas need an XGROUP SETID to learn the new LASTID
             in.changed();
         }
         in.reply().insertArrayHeader(mark, claimed);
@@ -213,7 +214,7 @@ final class GroupClaims {
         new Search(in, work, minIdle, wantsIds).run(from, Math.min(max, ConsumerGroupChanges.MAX_ENTRIES));
     }
 
-    /// XAUTOCLAIM's scan of the pending entries list. It stops early if the reply is full.
+    /// Scans a group's pending entries for XAUTOCLAIM. The scan stops early if the reply reaches its size limit.
     private static final class Search {
         private final Invocation in;
         private final ConsumerGroupChanges work;
@@ -260,7 +261,8 @@ final class GroupClaims {
         }
 
         private void tryClaim(StreamId id, PendingEntry entry) {
-            // Space for the rest of the reply: two array headers, the cursor and the deleted IDs.
+            // Bytes to keep free for the rest of the XAUTOCLAIM reply: two array headers, the cursor and the IDs of
+            // deleted entries.
             long trailerBytes = (deleted.size() + 4L) * ID_BYTES;
             if (!work.stream.has(id)) {
                 in.reply().reserve(trailerBytes);

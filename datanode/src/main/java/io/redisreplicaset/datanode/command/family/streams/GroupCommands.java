@@ -191,7 +191,7 @@ final class GroupCommands {
         if (group != null) {
             in.database().freeValue(stream.detach(group));
             recordChange(in, "xgroup-destroy");
-            in.wake(2); // unblocks the destroyed group's consumers
+            in.wake(2); // wake the clients that are blocked in XREADGROUP on the destroyed group
         }
         in.reply().integer(group == null ? 0 : 1);
     }

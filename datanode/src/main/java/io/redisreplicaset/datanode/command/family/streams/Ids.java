@@ -17,7 +17,7 @@ final class Ids {
 
     static byte[] bytes(StreamId id) {
         if (id.millis() < 0 || id.sequence() < 0) {
-            return Ascii.bytes(id.toString()); // both parts are unsigned
+            return Ascii.bytes(id.toString()); // ID parts are unsigned, and toString() prints them that way
         }
         byte[] text = new byte[DecimalText.length(id.millis()) + 1 + DecimalText.length(id.sequence())];
         int dash = DecimalText.write(id.millis(), text, 0);

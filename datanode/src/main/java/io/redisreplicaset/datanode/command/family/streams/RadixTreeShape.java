@@ -4,17 +4,18 @@ import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamNode;
 import java.util.Iterator;
 
-/// Estimates XINFO's `radix-tree-nodes`: the size of the radix tree that Redis would use for this stream, which
-/// indicates its memory use there. Counts a leaf per stream node, a node wherever IDs diverge, and one per shared run
-/// of bytes.
+/// Estimates the `radix-tree-nodes` field of XINFO STREAM. Redis indexes a stream's listpacks by ID in a radix tree,
+/// whose size indicates memory use. This class computes how many nodes that tree would have.
+///
+/// It counts one leaf per listpack, one node wherever IDs diverge, and one per run of bytes that IDs share.
 final class RadixTreeShape {
     private static final int ID_BYTES = 16;
 
-    /// The number of stream nodes examined; the result is extrapolated for longer streams.
+    /// The estimate examines at most this many of a stream's listpacks. For a longer stream, the result is scaled up.
     private static final int MAX_SAMPLED_NODES = 4096;
 
-    /// The open branch nodes of the simulated radix tree: a stack of the byte positions at which earlier stream IDs
-    /// diverge from the current one, lowest first.
+    /// A stack of the radix tree's branch points on the path to the current stream ID, root first. Each is the byte
+    /// position at which an earlier ID differs from the current one.
     private final int[] forks = new int[ID_BYTES + 1];
 
     private int depth;
@@ -51,14 +52,14 @@ final class RadixTreeShape {
                 : Long.BYTES + Long.numberOfLeadingZeros(one.sequence() ^ other.sequence()) / Byte.SIZE;
     }
 
-    /// Counts the radix tree nodes for one stream ID that branches off at byte position `fork`: a leaf, plus a
-    /// compressed node if the ID has more bytes.
+    /// Counts the radix tree nodes that belong to a single stream ID: its leaf, plus one node for any bytes after
+    /// `fork`. `fork` is the byte position of the last branch on the path to that ID.
     private void leaf(int fork) {
         nodes += 1 + (ID_BYTES > fork + 1 ? 1 : 0);
     }
 
-    /// Records that the next stream ID first differs from the current one at byte `at`. IDs are sorted, so radix
-    /// tree branches below that byte get no more children, and their nodes are counted now.
+    /// Records a radix tree branch at byte `at`, where the next stream ID first differs from the current one. IDs
+    /// arrive in sorted order, so all deeper branches are now complete and are added to the node count.
     private void branch(int at) {
         while (depth > 0 && forks[depth - 1] > at) {
             int done = forks[--depth];

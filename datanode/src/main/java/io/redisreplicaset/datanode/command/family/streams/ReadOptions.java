@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The arguments of XREAD and XREADGROUP.
 final class ReadOptions {
-    /// The timeout cap: effectively forever, but without overflow when added to the current time.
+    /// The longest BLOCK timeout, about 146 years. Adding it to the current time cannot overflow.
     private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
     /// Keeps a consumer with a very short CLAIM time from polling in a busy loop.
@@ -144,8 +144,10 @@ final class ReadOptions {
         return keyIndex + keys;
     }
 
-    /// The key spec of XREAD and XREADGROUP. To find STREAMS, it must list every option of [#parse(int)] that takes
-    /// arguments. As in Redis, XREADGROUP's keys count as read-only.
+    /// Describes where the keys are in XREAD and XREADGROUP: after the STREAMS keyword. As in Redis, the keys count
+    /// as read-only even for XREADGROUP.
+    ///
+    /// Keep the options below in sync with [#parse(int)]. Their values must be skipped in the search for STREAMS.
     static KeySpec keySpec(int reportedFrom) {
         return new KeySpec.HalfAfterOption(
                 "streams", reportedFrom, Map.of("block", 1, "count", 1, "group", 2, "claim", 1), KeyUse.READS);

@@ -105,7 +105,8 @@ final class StreamAdds {
         return id;
     }
 
-    /// The (offset, length) pairs of the fields and values in the request buffer.
+    /// Locates XADD's fields and values in the request buffer. Returns an offset and a length for each argument
+    /// from index `first` on.
     private static int[] fieldRanges(Invocation in, int first) {
         Request request = in.request();
         int[] fieldRanges = new int[2 * (in.count() - first)];

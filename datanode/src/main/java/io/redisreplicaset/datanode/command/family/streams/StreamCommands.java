@@ -18,7 +18,7 @@ import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamReader;
 import io.redisreplicaset.datanode.value.StreamValue;
 
-/// XLEN, XRANGE, XREVRANGE, XDEL and XSETID. Also registers the other stream commands.
+/// Implements XLEN, XRANGE, XREVRANGE, XDEL and XSETID, and adds all stream commands to the command table.
 public final class StreamCommands {
     private StreamCommands() {}
 

@@ -116,7 +116,9 @@ final class StreamInfo {
         }
     }
 
-    /// @param max the limit on entries, and on pending entries per group and per consumer; 0 for all
+    /// Writes the entries and consumer groups for XINFO STREAM FULL.
+    ///
+    /// @param max the COUNT option, which limits the entry list and each list of pending entries; 0 for no limit
     private static void full(RespWriter reply, StreamReader stream, long max) {
         reply.bulk("entries");
         EntryReply.entries(reply, stream.entries(), max);
@@ -178,7 +180,7 @@ final class StreamInfo {
         } else if (read == GroupReader.UNKNOWN) {
             reply.nil();
         } else {
-            reply.integer(stream.added() - read); // negative if a client set a wrong ENTRIESREAD
+            reply.integer(stream.added() - read); // the lag is negative if a client set ENTRIESREAD too high
         }
     }
 

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// A blocked request is retried when a stream changes. `$` means the last ID at the time of the original request, so it
 /// is replaced by that ID before blocking.
 final class StreamReads {
-    /// The default COUNT after blocking, because the stream may have grown a lot meanwhile.
+    /// A blocked read without COUNT returns at most this many entries when it wakes up. The stream may have grown a
+    /// lot during the wait.
     private static final int DEFAULT_COUNT_AFTER_BLOCK = 1000;
 
     private StreamReads() {}
@@ -97,7 +98,10 @@ final class StreamReads {
         };
     }
 
-    /// The key's stream; null if it is missing. On a retry, also null if it is not the changed key or has another type.
+    /// Returns the stream to read, or null if the key is missing.
+    ///
+    /// When a blocked XREAD wakes up, it reads only the key that changed. Other keys then return null, and so does
+    /// a key that now has another type.
     private static @Nullable StreamValue streamFor(Invocation in, int keyIndex) {
         StoredKey key = in.shouldCheckKey(keyIndex) ? in.lookupRead(keyIndex) : null;
         boolean isOther =
@@ -165,7 +169,7 @@ final class StreamReads {
         deliveries.commit();
     }
 
-    /// Writes one stream's entries for the consumer to the reply, without recording their delivery yet.
+    /// Writes one stream's part of the XREADGROUP reply. The entries are marked as delivered later.
     private static void writeEntries(Invocation in, ReadOptions options, int keyIndex, Deliveries deliveries) {
         deliveries.begin(keyIndex);
         ConsumerGroupChanges work = work(in, options, keyIndex);
@@ -195,7 +199,7 @@ final class StreamReads {
             if (deliveries.streams() == 0) {
                 throw tooLarge;
             }
-            in.reply().truncate(mark); // the next request delivers these entries
+            in.reply().truncate(mark); // the reply is full, so leave this stream's entries for the next XREADGROUP
         }
     }
 

@@ -27,7 +27,7 @@ final class TrimOptions {
     private long limit;
     private boolean hasLimit;
 
-    /// The argument index of the MAXLEN or MINID threshold; 0 if there is none.
+    /// The index of the request argument that holds the MAXLEN or MINID value; 0 if neither option is given.
     private int boundAt;
 
     /// The argument index of the XADD entry id.
@@ -53,7 +53,9 @@ final class TrimOptions {
         return options;
     }
 
-    /// @return the index of the next unparsed argument
+    /// Parses the option at argument index `at`.
+    ///
+    /// @return the index of the next argument to parse
     private int parse(int at) {
         boolean hasMore = at + 1 < in.count();
         if (hasMore && (in.is(at, "maxlen") || in.is(at, "minid"))) {
@@ -103,14 +105,14 @@ final class TrimOptions {
 
     private void check() {
         if (idAt != 0 && !in.is(idAt, "*")) {
-            id(StreamId.FIRST); // report an invalid id before the errors below
+            id(StreamId.FIRST); // parse the entry ID now, so that an invalid ID is the first error reported
         }
         StreamCommands.require(
                 limit == 0 || boundAt != 0,
                 "syntax error, LIMIT cannot be used without specifying a trimming strategy");
         StreamCommands.require(isAdd || boundAt != 0, "syntax error, XTRIM must be called with a trimming strategy");
         if (in.client().isUpstream()) {
-            limit = 0; // no LIMIT on a replica: the master has sent the exact threshold to trim to
+            limit = 0; // ignore LIMIT in a replicated command: the master has already made MAXLEN or MINID exact
             return;
         }
         StreamCommands.require(
@@ -143,7 +145,7 @@ final class TrimOptions {
         return isByLength ? StreamTrim.toLength(max, isApproximate, limit) : StreamTrim.toId(min, isApproximate, limit);
     }
 
-    // --- the id of XADD ---
+    // --- generating the ID of the entry that XADD adds ---
 
     boolean generatesId() {
         return in.is(idAt, "*") || generatesSequence();
@@ -154,7 +156,8 @@ final class TrimOptions {
         return text.endsWith("-*") && text.indexOf('-') == text.length() - 2;
     }
 
-    /// The id for the new entry, given the stream's last id. The caller must check that it is greater.
+    /// Returns the ID for XADD's new entry, filling in any `*`. The caller must check that the result is greater
+    /// than `last`, the stream's last ID.
     StreamId id(StreamId last) {
         if (in.is(idAt, "*")) {
             boolean isLater = Long.compareUnsigned(in.nowMillis(), last.millis()) > 0;
@@ -172,7 +175,7 @@ final class TrimOptions {
         return isSameTime && last.sequence() != -1 ? last.next() : first;
     }
 
-    // --- propagation to replicas ---
+    // --- rewriting XADD and XTRIM for replicas ---
 
     /// Rewrites the command for deterministic propagation: with the generated id, an exact threshold instead of
     /// `~`, and without KEEPREF, which is the default and unknown to Redis 7.0.
@@ -207,8 +210,8 @@ final class TrimOptions {
         return words.toArray(byte[][]::new);
     }
 
-    /// The MINID threshold that reproduces an approximate trim on replicas: the id at which the first remaining
-    /// stream node starts, or the maximum id if no node remains.
+    /// Returns the exact MINID to send to replicas after an approximate (`~`) trim. This is the ID at which the
+    /// stream's first remaining listpack starts, or the maximum ID if none remains.
     private static StreamId firstOf(StreamValue stream) {
         StreamId base = stream.base();
         return base == null ? StreamId.LAST : base;

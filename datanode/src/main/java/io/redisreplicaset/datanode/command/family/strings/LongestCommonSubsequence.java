@@ -13,7 +13,7 @@ final class LongestCommonSubsequence {
     private final BitSet shortensFirst;
     private final int length;
 
-    /// Receives the contiguous matches that make up the subsequence, last match first.
+    /// Receives each matching substring of the longest common subsequence, from last to first.
     @FunctionalInterface
     interface MatchVisitor {
         void onMatch(int inFirst, int inSecond, int length);

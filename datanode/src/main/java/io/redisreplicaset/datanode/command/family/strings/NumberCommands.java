@@ -92,7 +92,7 @@ final class NumberCommands {
         if (value.isNumber()) {
             return value.number();
         }
-        // A string that was edited in place is stored as bytes, even if it is a valid integer.
+        // A string changed by APPEND or SETRANGE is stored as raw bytes but may still be a number, so parse it.
         byte[] text = value.length() > DecimalText.MAX_LENGTH ? new byte[0] : value.bytes();
         if (!DecimalText.isLong(text, 0, text.length)) {
             throw ErrorReply.notAnInteger();
@@ -117,7 +117,9 @@ final class NumberCommands {
         in.propagateInstead(SET, in.bytes(1), after, KEEP_TTL);
     }
 
-    /// @return null for infinity, which is not a parse error
+    /// Parses an operand of INCRBYFLOAT.
+    ///
+    /// @return null for infinity, which the caller rejects with a different error than invalid text
     private static @Nullable BigDecimal finite(byte[] bytes, int length) {
         BigDecimal number = DecimalFraction.parse(bytes, length);
         if (number == null && !DecimalFraction.isInfinite(bytes, length)) {

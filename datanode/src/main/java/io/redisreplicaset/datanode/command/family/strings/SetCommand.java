@@ -24,7 +24,7 @@ final class SetCommand {
     static void set(Invocation in) {
         if (in.count() == 3) {
             if (in.database().expiringSize() > 0) {
-                // The lookup deletes the key if it has expired, and publishes the `expired` notification.
+                // Look the key up only for the side effect: an expired key is deleted, with an `expired` notification.
                 in.lookupWrite(1);
             }
             in.set(1, 2, StoredKey.NO_EXPIRY);

@@ -245,9 +245,10 @@ public final class StringCommands {
         in.reply().integer(length);
     }
 
-    /// Reserves memory before APPEND or SETRANGE grows an empty or missing string, or throws -OOM. The store checks
-    /// memory only for non-empty strings, because an empty one may belong to a key that the command has just
-    /// created.
+    /// Reserves memory before APPEND or SETRANGE grows an empty or missing string, or throws -OOM.
+    ///
+    /// The storage layer makes this check only for non-empty strings. An empty string may belong to a key that the
+    /// command has just created, and by then it is too late to fail.
     private static void requireMemoryIfEmpty(Invocation in, @Nullable StoredString value, long length) {
         if ((value == null || value.length() == 0) && !in.node().keyspace().prepare(length, 1)) {
             throw ErrorReply.memoryRefused();
@@ -266,8 +267,11 @@ public final class StringCommands {
                 .write(key, at, in.request().buffer(), in.request().offset(index), count);
     }
 
-    /// Checks the combined length without overflowing a `long`. `proto-max-bulk-len` applies only to clients: a replica
-    /// must accept any string that its master stored.
+    /// Rejects a string of `length + more` bytes if that exceeds `proto-max-bulk-len`. The comparison cannot
+    /// overflow.
+    ///
+    /// Replicated commands are exempt from that setting, because a replica must accept any string that its master
+    /// stored.
     private static void requireAllowedLength(Invocation in, long length, long more) {
         long max = in.client().isUpstream()
                 ? Strings.MAX_BYTES

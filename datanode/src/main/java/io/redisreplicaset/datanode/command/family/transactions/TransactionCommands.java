@@ -85,8 +85,8 @@ public final class TransactionCommands {
         if (transaction == null) {
             throw new ErrorReply("ERR EXEC without MULTI");
         }
-        // Take a reference to each queued request. `run` ends the client's transaction before it executes the commands,
-        // which would otherwise free their off-heap arguments.
+        // Retain the queued requests until they have run. `run` first clears the client's MULTI state, and that would
+        // free their off-heap arguments.
         transaction.commands().forEach(queued -> queued.request().retain());
         try {
             run(in, client, transaction);
@@ -112,8 +112,8 @@ public final class TransactionCommands {
         in.node().control().runTransaction(in, transaction);
     }
 
-    /// Checks the heap budget for all queued writes up front, so that the transaction is rejected whole instead of
-    /// failing midway.
+    /// Checks that there is enough heap to replicate all of a transaction's writes. This happens before any of them
+    /// runs, so that EXEC does not fail halfway.
     private static void requireBudgetForWrites(Invocation in, Transaction transaction) {
         HeapBudget budget = new HeapBudget(in);
         for (Transaction.Queued queued : transaction.commands()) {
