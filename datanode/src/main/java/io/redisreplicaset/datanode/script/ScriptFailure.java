@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.script;
 
-/// An error reply to a client whose script failed to compile or run, or to a script whose command was rejected. Has no
-/// stack trace because it is an expected outcome.
+/// A script error that becomes an error reply: the script failed to compile or run, or one of its commands was
+/// rejected. This is an expected outcome, so the exception has no stack trace.
 public final class ScriptFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,8 @@ public final class ScriptFailure extends RuntimeException {
         this(text, false);
     }
 
-    /// Creates the failure for a rejected command that the error statistics already include.
+    /// Creates the failure for a rejected command. The error statistics have already counted it, so it must not be
+    /// counted again.
     public static ScriptFailure ofCountedRefusal(String text) {
         return new ScriptFailure(text, true);
     }

@@ -8,11 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The source text of the scripts that every member of a set knows, oldest first.
+/// The source text of the Lua scripts that the master and all its replicas know, oldest first.
 ///
-/// Unlike [ScriptCache], its content depends only on the sequence of [#add] and [#clear] calls, not on lookups or the
-/// heap size, so members that apply the same replication stream hold the same scripts. Nothing here is compiled:
-/// adding a script cannot fail on a replica.
+/// Its content depends only on the sequence of [#add] and [#clear] calls, so all nodes that apply the same replication
+/// stream hold the same scripts. ([ScriptCache] also depends on lookups and the heap size.) Nothing here is compiled,
+/// so adding a script cannot fail on a replica.
 public final class ScriptSources {
     public static final int MAX_SCRIPT_BYTES = 256 * 1024;
     public static final int MAX_BYTES = 2 * 1024 * 1024;
@@ -53,7 +53,8 @@ public final class ScriptSources {
         return byDigest.get(Ascii.lowerCase(digest));
     }
 
-    /// Whether [#add] would change anything. A script from EVAL never evicts one from SCRIPT LOAD.
+    /// Whether [#add] would store this script. An EVAL script is rejected if it would only fit by evicting a SCRIPT
+    /// LOAD script.
     public boolean accepts(String digest, Source source) {
         Source known = byDigest.get(digest);
         if (known != null) {
@@ -62,7 +63,8 @@ public final class ScriptSources {
         return source.text.length <= MAX_SCRIPT_BYTES && (source.isLoaded || loadedBytes + source.bytes() <= MAX_BYTES);
     }
 
-    /// Adds a script if it is accepted, and evicts the oldest ones to fit it: first those from EVAL.
+    /// Stores a script if `accepts` allows it. To make space, the oldest EVAL scripts are evicted first, then the
+    /// oldest SCRIPT LOAD scripts.
     public void add(String digest, Source source) {
         if (!accepts(digest, source)) {
             return;

@@ -8,7 +8,7 @@ import java.util.Set;
 /// A script's shebang line, which declares its flags: `#!lua flags=no-writes,allow-stale`.
 ///
 /// @param body the remaining source, starting at that line's newline to preserve line numbers
-@SuppressWarnings("ArrayRecordComponent") // never compared with equals
+@SuppressWarnings("ArrayRecordComponent") // an array field is safe, since equals() is never called
 record Shebang(boolean isPresent, Set<ScriptFlag> flags, byte[] body) {
     private static final String BEGINNING = "#!";
     private static final String FLAGS = "flags=";

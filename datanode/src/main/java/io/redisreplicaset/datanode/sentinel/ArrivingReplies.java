@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Parses the replies on all of a Sentinel's links under one shared memory limit. Any client that may replicate from a
-/// master can make the Sentinel open hundreds of links to it.
+/// Parses the replies on all of a Sentinel's outgoing connections, under one shared memory limit. The limit is needed
+/// because a malicious client can pose as hundreds of replicas, and the Sentinel connects to each.
 public final class ArrivingReplies {
     private static final int MAX_REPLY_BYTES = 4 * 1024 * 1024;
 
-    /// Limits the values per reply, because an incomplete reply is parsed again on each read. The longest legitimate
-    /// reply is EXEC's, with five values.
+    /// The maximum number of values in a reply to a Sentinel. It bounds CPU use, because an incomplete reply is
+    /// parsed again on each read. The longest real reply is EXEC's, with five values.
     private static final int MAX_VALUES = 16;
 
-    /// Each link may buffer this much regardless of the others. An INFO reply is about 5 kB.
+    /// Every connection may buffer a reply of this size. Only a few connections at a time may buffer more. An INFO
+    /// reply is about 5 kB.
     private static final int SMALL_BYTES = 64 * 1024;
 
     static final int MAX_LARGE_REPLIES = 4;

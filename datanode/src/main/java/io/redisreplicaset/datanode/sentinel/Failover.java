@@ -45,8 +45,10 @@ final class Failover {
         this.enteredAt = self.now;
     }
 
+    /// Starts a failover, in which this Sentinel first votes for itself.
+    ///
     /// @param isForced true for SENTINEL FAILOVER, which needs no votes from other Sentinels
-    /// @return whether the failover started, which requires saving this Sentinel's own vote
+    /// @return false if the failover did not start because that vote could not be saved
     static boolean begin(MonitoredMaster group, boolean isForced) {
         long epoch = group.self.epoch + 1;
         group.self.advanceEpoch(epoch, group);
@@ -156,8 +158,8 @@ final class Failover {
         group.scheduleHellos();
     }
 
-    /// Points the other replicas at the promoted one, then ends the failover with `+switch-master`. If the new
-    /// master is already down, ends it immediately so that the next failover can start.
+    /// Points the other replicas at the new master, then ends the failover with `+switch-master`. If the new master
+    /// is already down, the failover ends immediately, so that another can start.
     private void reconfigureReplicas(Spreading spreading) {
         if (!spreading.chosen().isDown && !spreading.others().advance()) {
             if (!isOverdue()) {
@@ -185,8 +187,8 @@ final class Failover {
         group.failover = null;
     }
 
-    /// Whether this Sentinel still requests votes. It continues after winning, until the replica is promoted,
-    /// because a Sentinel that has voted for it starts no competing failover.
+    /// Whether this Sentinel should keep requesting votes. Even the election's winner keeps asking until the
+    /// replica is promoted, because every Sentinel that votes refrains from starting its own failover.
     boolean wantsVotes() {
         return !(stage instanceof Spreading);
     }

@@ -30,9 +30,9 @@ final class Gossip {
                     adopt(group, hello);
                 }
             } else if (group != null && hello.configEpoch() > self.epoch && !group.master.isAt(hello.master())) {
-                // The hello names another master, with an epoch too far ahead to adopt. redis-sentinel accepts any
-                // epoch, so that failover may be real: mark our master as disputed, which suspends pointing replicas at
-                // it.
+                // Another Sentinel announces a different master, but its epoch is implausibly high, so we do not adopt
+                // it. The failover may still be real, since redis-sentinel accepts any epoch. To avoid undoing it, stop
+                // pointing replicas at our master for a while.
                 group.disputedAt = self.now;
             }
         });

@@ -40,8 +40,8 @@ final class HostNames {
         return isNew;
     }
 
-    /// Whether an announced address is usable now. Starts a lookup for an unknown hostname if `resolve-hostnames` is
-    /// on.
+    /// Whether the Sentinel can use this address now: it is an IP address, or a hostname that is already resolved.
+    /// Hostnames require `resolve-hostnames`. An unresolved one starts a DNS lookup.
     boolean admits(Address address) {
         if (address.isNumeric()) {
             return true;

@@ -30,7 +30,8 @@ abstract sealed class Instance permits Server, Peer {
 
     abstract boolean isConnected();
 
-    /// Closes the connections that no other instance shares.
+    /// Closes the connections to this server or Sentinel. A connection that is also used for another monitored
+    /// master stays open.
     abstract void release();
 
     boolean seemsDown() {

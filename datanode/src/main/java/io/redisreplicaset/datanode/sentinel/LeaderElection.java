@@ -9,12 +9,12 @@ import java.util.Map;
 /// ODOWN detection and leader election among the Sentinels of one master. Both use IS-MASTER-DOWN-BY-ADDR, to which a
 /// candidate adds its id to request a vote.
 final class LeaderElection {
-    /// The delay between the election starts of successive Sentinels, in id order. All detect a killed master at
-    /// the same time and would split the vote. Long enough for one vote request to arrive before the next candidate
-    /// starts.
+    /// Sentinels start their elections this far apart, in id order. Otherwise they would all start as soon as the
+    /// master dies, and split the vote. The delay lets one vote request arrive before the next Sentinel starts.
     private static final long STAGGER_MILLIS = 150;
 
-    /// The interval for querying peers right after SDOWN, when they are likely to reach SDOWN soon as well.
+    /// Just after marking the master SDOWN, a Sentinel asks the others this often whether they agree. The interval
+    /// is short because they probably will soon.
     private static final long EAGER_MILLIS = 50;
 
     private static final long MAX_JITTER_MILLIS = 1000;
@@ -125,7 +125,8 @@ final class LeaderElection {
         Vote before = vote;
         vote = wanted;
         if (!self.save()) {
-            // Withdraw the unsaved vote: after a restart this Sentinel could vote again in the same epoch.
+            // Undo the vote, because it could not be saved. A restart would forget it, and this Sentinel could then
+            // vote twice in one epoch.
             vote = before;
             return false;
         }
@@ -149,7 +150,8 @@ final class LeaderElection {
             if (peer.vote.epoch() == epoch) {
                 votes.merge(peer.vote.leader(), 1, Integer::sum);
             } else if (!peer.isDown) {
-                // Ignore peers that are down: waiting for them only delays a new election, which is always safe.
+                // This Sentinel is up and may still vote. Sentinels that are down are not counted, because waiting for
+                // their votes would only delay a new election, and holding one is always safe.
                 unknown++;
             }
         }

@@ -35,7 +35,8 @@ final class MonitoredMaster {
     /// The epoch of the failover that promoted the current master; 0 for a manually configured master.
     long configEpoch;
 
-    /// The last time that a hello message named a different master with an epoch too far ahead to adopt.
+    /// When another Sentinel last announced a different master, which we did not adopt because its epoch was
+    /// implausibly high.
     long disputedAt = SentinelContext.NEVER;
 
     @Nullable
@@ -100,7 +101,7 @@ final class MonitoredMaster {
         forEachInstance(Instance::probe);
     }
 
-    /// Schedules `step` for this master in the current event-loop iteration.
+    /// Schedules this master's down checks and failover logic for the current event-loop iteration.
     void scheduleStep() {
         self.scheduledGroups.add(this);
     }
@@ -115,8 +116,8 @@ final class MonitoredMaster {
         return Stream.concat(Stream.of(master), replicas.stream());
     }
 
-    /// The master to report to clients. While a failover reconfigures the other replicas, this is already the promoted
-    /// one.
+    /// The master to report to clients. During a failover this is the new master as soon as it is promoted, even
+    /// before the other replicas follow it.
     Server servingMaster() {
         return failover == null ? master : failover.promoted().orElse(master);
     }
@@ -148,9 +149,11 @@ final class MonitoredMaster {
                 && replicas.add(new Server(this, address, false));
     }
 
-    /// Returns whether another replica can be tracked. If the list is full, as happens when pods keep returning
-    /// with new addresses, evicts the replica that has been down longest. Evicts none during a failover, and none
-    /// that the master's INFO still lists.
+    /// Makes space in the replica list, and returns whether there is any. The list can fill up when pods keep
+    /// returning with new addresses.
+    ///
+    /// The replica that has been down longest is then evicted. Replicas in the master's INFO are kept, and nothing
+    /// is evicted during a failover.
     private boolean ensureReplicaSlot() {
         if (replicas.size() == MAX_REPLICAS && failover == null) {
             replicas.stream()

@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.resp.RespValue;
 
 /// Owns the command link to a server or Sentinel, and tracks its liveness with PING.
 final class PingMonitor implements Link.Listener {
-    /// The limit on pending commands per monitored master that shares the link. It bounds the traffic to a stalled
-    /// instance.
+    /// Limits the unanswered commands on a connection, so that they do not pile up at a stalled server. A
+    /// connection that serves N monitored masters gets N times this limit.
     private static final int MAX_OPEN_REQUESTS = 100;
 
     final Link link;

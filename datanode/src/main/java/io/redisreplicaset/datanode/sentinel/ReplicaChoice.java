@@ -4,18 +4,19 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Selects the replica to promote: lowest priority, then highest offset, then lowest run id.
+/// Selects the replica to promote: lowest priority value, then highest offset, then lowest run id.
 ///
-/// Three kinds rank last regardless: a replica whose promotion failed before, which would otherwise win every attempt;
-/// one that is loading and would reject the command; and one that replicates from none of this master's servers, whose
-/// offset belongs to a different stream.
+/// A replica is a last resort in these cases:
+/// - Its promotion has failed before. It would otherwise be chosen again every time.
+/// - It is loading, so it would reject the command.
+/// - It replicates from an unrelated server, so its offset is not comparable.
 final class ReplicaChoice {
     private static final long MAX_REPORT_AGE_MILLIS = 5000;
 
     private ReplicaChoice() {}
 
-    /// Returns the replicas that reply without errors, have a non-zero priority, and were not disconnected long before
-    /// the master went down.
+    /// Returns the replicas that are eligible for promotion. Each must answer PING without errors, have a non-zero
+    /// priority, and have been replicating until shortly before the master went down.
     static Stream<Server> candidates(MonitoredMaster group) {
         SentinelContext self = group.self;
         long masterDownMillis = group.master.isDown ? self.since(group.master.sdownChangedAt) : 0;
@@ -40,8 +41,8 @@ final class ReplicaChoice {
                         .thenComparing(replica -> replica.report.runId()));
     }
 
-    /// Whether the replica's upstream is an unknown server. A hostname that this Sentinel cannot resolve does not
-    /// count, since it may be the master's.
+    /// Whether the replica replicates from a server that this Sentinel does not monitor under this master name.
+    /// Returns false for an unresolved hostname, since it may be the master's.
     private static boolean hasUnknownUpstream(MonitoredMaster group, Server replica) {
         return replica.report.upstream().filter(group.self.names::admits).isPresent()
                 && group.servers().noneMatch(replica::follows);

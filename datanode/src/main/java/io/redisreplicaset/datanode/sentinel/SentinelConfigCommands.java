@@ -146,7 +146,8 @@ final class SentinelConfigCommands {
         return Fields.OK;
     }
 
-    /// Handles SENTINEL SIMULATE-FAILURE. Each request replaces the previous flags, so HELP alone clears them all.
+    /// Handles SENTINEL SIMULATE-FAILURE, which makes this Sentinel crash during a failover. Every request, even
+    /// HELP, replaces the crash flags set earlier.
     RespValue simulateFailure(List<String> words) {
         List<String> wanted = words.stream().map(Ascii::lowerCase).toList();
         if (!List.of(AFTER_ELECTION, AFTER_PROMOTION, "help").containsAll(wanted)) {

@@ -21,13 +21,14 @@ final class SentinelContext {
     /// limit prevents overflow.
     static final long LAST_EPOCH = 1L << 62;
 
-    /// Up to this value, a received epoch is adopted however far ahead it is. redis-sentinel does the same, so both
-    /// implementations still agree after a forged message. The upper half of the range stays available for
+    /// A Sentinel adopts any higher epoch that it receives, up to this value. redis-sentinel also accepts large
+    /// jumps, so the two still agree after a forged message. The limit keeps half of all epochs free for later
     /// elections.
     private static final long MAX_JUMP_EPOCH = LAST_EPOCH / 2;
 
-    /// The most that one message may advance the epoch beyond [#MAX_JUMP_EPOCH]. One forged message cannot exhaust the
-    /// range, and a peer that really is further ahead is reached over its next messages.
+    /// Above [#MAX_JUMP_EPOCH], one message can raise this Sentinel's epoch by at most this much, so a forged
+    /// message cannot use up all epochs. Catching up with a Sentinel that really is further ahead takes several
+    /// messages.
     static final long MAX_EPOCH_STEP = 1L << 32;
 
     private static final long SAVE_RETRY_MILLIS = 1000;
@@ -96,9 +97,10 @@ final class SentinelContext {
         return Optional.ofNullable(groups.get(name)).orElseThrow(SentinelException::noSuchMaster);
     }
 
-    /// Advances the current epoch towards the given one, within the step limit.
+    /// Raises this Sentinel's epoch to `target`. An implausibly large jump is cut short, because the message may be
+    /// forged.
     ///
-    /// @return whether the current epoch is now at least the given one
+    /// @return whether the epoch is now at least `target`
     boolean advanceEpoch(long target, MonitoredMaster about) {
         if (target > epoch && target <= LAST_EPOCH) {
             epoch = Math.min(target, Math.max(epoch, MAX_JUMP_EPOCH) + MAX_EPOCH_STEP);

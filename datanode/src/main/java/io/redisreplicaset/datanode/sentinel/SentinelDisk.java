@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.sentinel;
 
 import java.util.List;
 
-/// The two synchronous file system operations that a Sentinel needs before it can reply.
+/// A Sentinel's file access: saving its config, and checking that a script is executable. Both are synchronous, because
+/// replies depend on the result.
 public interface SentinelDisk {
     /// Replaces the `sentinel` lines of the configuration file.
     ///

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Emulates Sentinel on a replica set member: answers Sentinel-aware clients and publishes events, based on heartbeats.
-/// It makes no decisions; the replica set's own protocol elects the master.
+/// Lets a data node answer like a Sentinel, so that Sentinel-aware clients can find the master. Replies and events are
+/// based on the heartbeats between nodes. This class never elects a master itself.
 ///
-/// A node is reported as master only if it claims that role itself and this node has seen no higher epoch. A node that
-/// has promised a later epoch reports no master, and clients retry. The exception is a former master's master port,
-/// which holds clients until its successor is known.
+/// A node is reported as master only if it claims that role and no higher election epoch is known. During an election
+/// no master is reported, and clients retry. The old master's `replicaset-master-port` may still be reported, because
+/// that port makes clients wait for the new master.
 public final class SentinelEmulation implements SentinelAnswers {
     private static final RespValue DISCOVERY_ONLY_ERROR =
             new RespValue.Failure("ERR This port supports only Sentinel discovery commands: the replica set elects "
@@ -26,10 +26,10 @@ public final class SentinelEmulation implements SentinelAnswers {
     /// @param portDistance the Sentinel port minus the data port; the same on all nodes of a replica set
     public record Facts(String name, int portDistance, long downAfterMillis) {}
 
-    /// The local data node's state that its membership status does not include.
+    /// This node's own address and health, as input for the Sentinel emulation.
     ///
-    /// @param address the address at which other members reach it
-    /// @param isCutOff whether it is a master isolated from the majority, which may have elected another
+    /// @param address the address at which the other nodes reach this one
+    /// @param isCutOff whether this node is a master that cannot reach a majority, and so may have been replaced
     public record Self(Address address, boolean isCutOff, long busyMillis, long stalledMillis) {}
 
     private record Member(
@@ -55,11 +55,12 @@ public final class SentinelEmulation implements SentinelAnswers {
     private Optional<Member> master = Optional.empty();
     private Optional<Member> lastMaster = Optional.empty();
 
-    /// The node reported to clients as master. During a change of master this may be the former one, whose
-    /// `replicaset-master-port` forwards clients to its successor.
+    /// The node that clients are told is the master. During a switchover this may still be the old master, which
+    /// forwards clients to the new one on `replicaset-master-port`.
     private Optional<Member> named = Optional.empty();
 
-    /// The port announced for the master minus its data port; the same on all nodes of a replica set.
+    /// Added to the master's data port to get the port that Sentinel clients are told to use. It is the same on all
+    /// nodes.
     private int masterPortDistance;
 
     /// The address of the last `+switch-master`.
@@ -72,8 +73,8 @@ public final class SentinelEmulation implements SentinelAnswers {
         this.facts = facts;
     }
 
-    /// Sets the port announced for the master, as an offset from its data port. Replicas are always announced with
-    /// their data ports, because the master port would route readers to the master.
+    /// Makes Sentinel replies give the master's port as its data port plus `portDistance`. That port always
+    /// forwards to the master, so replicas are still listed with their plain data ports.
     public void announceMasterAt(int portDistance) {
         masterPortDistance = portDistance;
     }
@@ -82,9 +83,10 @@ public final class SentinelEmulation implements SentinelAnswers {
         return new Address(member.address().host(), member.address().port() + masterPortDistance);
     }
 
-    /// Updates the view from the node's current membership status.
+    /// Updates the emulated Sentinel's list of master and replicas from what this node currently knows about its
+    /// peers.
     ///
-    /// @return the Sentinel events for the changes
+    /// @return the Sentinel events to publish, such as `+switch-master`
     public List<SentinelEffect.Announce> update(MembershipStatus status, Self own) {
         Role role = own.isCutOff() ? Role.FENCED : status.role();
         Member self = new Member(
@@ -113,8 +115,8 @@ public final class SentinelEmulation implements SentinelAnswers {
         return events;
     }
 
-    /// Returns the former master if it can forward clients to its successor, so that a client that connects during
-    /// a switchover still gets an address. This is safe: once demoted, a node serves none of its own data on
+    /// Returns the old master if it can forward clients to the new one. Sentinel clients then get an address even
+    /// during a switchover. They cannot read stale data there, because a demoted node only forwards on
     /// `replicaset-master-port`.
     private Optional<Member> formerMasterAsProxy() {
         return members.stream()
@@ -126,9 +128,10 @@ public final class SentinelEmulation implements SentinelAnswers {
                 .findFirst();
     }
 
-    /// Whether this node would notice if `present` were replaced as master. That takes heartbeats from a majority
-    /// of the voting nodes, because this node and the master may be partitioned together. A new replica that knows
-    /// no voters relies on the master's heartbeats alone.
+    /// Whether this node would notice if the master `present` were replaced. It must hear from a majority of the
+    /// voting nodes, or it could be on the minority side of a partition with that master.
+    ///
+    /// A new replica does not know the voting nodes yet, so it only needs to hear from the master.
     private boolean wouldDetectSuccessor(Member present) {
         return voters.isEmpty() ? present.isReachable() : reachableVoters() >= majority();
     }
@@ -146,8 +149,8 @@ public final class SentinelEmulation implements SentinelAnswers {
                 peer.stalledMillis());
     }
 
-    /// Emits `+switch-master`, even for the first master or a re-elected one: a client that found no master waits for
-    /// that event.
+    /// Publishes `+switch-master` when a master is elected. This includes the first election and a re-election of
+    /// the same node, because clients that found no master are waiting for the event.
     private void noteMaster(Member present, List<SentinelEffect.Announce> events) {
         Member before = lastMaster.orElse(present);
         boolean hasMoved = !before.address().equals(present.address());
@@ -185,9 +188,11 @@ public final class SentinelEmulation implements SentinelAnswers {
         publishedHealth = health;
     }
 
-    /// Whether a replica should receive reads: it is reachable, not in a long command and not stalled. The operator
-    /// uses the same rule for the replicas' Service. Time that the master spends in a long command does not count
-    /// as a replica stall, since the master may not have sent its latest writes yet.
+    /// Whether a replica should receive reads. It must be reachable, not busy with a long command, and making
+    /// progress in replication. The operator uses the same rule for the replicas' Service.
+    ///
+    /// A lack of progress is excused while the master runs a long command, since the master may not have sent its
+    /// latest writes yet.
     private boolean servesReads(Member member) {
         long excusedMillis = master.map(Member::busyMillis).orElse(0L);
         return member.isReachable()

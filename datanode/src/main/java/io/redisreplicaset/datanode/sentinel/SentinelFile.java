@@ -22,7 +22,8 @@ public final class SentinelFile {
 
     private SentinelFile() {}
 
-    /// Accepts lines in any order: applies global options first, then `monitor`, then per-master directives.
+    /// Loads the `sentinel` lines of the config file. Whatever their order in the file, global options are applied
+    /// first, then `sentinel monitor` lines, then each master's options.
     static void load(SentinelContext self, List<ConfigText.Line> lines) throws ConfigException {
         ConfigErrors errors = new ConfigErrors();
         for (ConfigText.Line line : lines.stream()
@@ -176,11 +177,11 @@ public final class SentinelFile {
         return Stream.of(words).map(String::valueOf).toList();
     }
 
-    /// Returns the file with its `sentinel` lines replaced. Each new line takes the position of the old line for the
-    /// same setting, so comments stay next to it; other new lines are appended. Unparsable lines are kept for the
-    /// next startup to report.
+    /// Returns the config file's lines with the `sentinel` directives updated. Existing directives are replaced in
+    /// place, so the user's comments stay next to them. New directives are appended. Unparsable lines are kept, so
+    /// that the next startup reports them.
     ///
-    /// @param wanted in the format of [SentinelDisk#save]
+    /// @param wanted the new directives, in the format of [SentinelDisk#save]
     public static List<String> rewrite(List<String> old, List<List<String>> wanted) {
         Map<String, Deque<String>> bySubject = new LinkedHashMap<>();
         for (List<String> words : wanted) {

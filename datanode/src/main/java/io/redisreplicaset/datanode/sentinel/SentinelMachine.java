@@ -23,8 +23,8 @@ public final class SentinelMachine implements SentinelAnswers {
     private final SentinelRequestHandler requests;
     private long roundAt = SentinelContext.NEVER;
 
-    /// The end of the last event-loop iteration or stall, for TILT detection. A long iteration counts as a stall,
-    /// because no link is read while it handles requests.
+    /// When this Sentinel last finished an event-loop iteration or entered TILT mode. A long gap since then
+    /// triggers TILT. This includes one slow iteration, because no PING replies are read during it.
     private long lastActiveAt = SentinelContext.NEVER;
 
     /// @param lines the `sentinel` directives of the configuration
@@ -114,7 +114,7 @@ public final class SentinelMachine implements SentinelAnswers {
         }
     }
 
-    /// Starts the DNS lookup that a request needs, if any.
+    /// Starts the DNS lookup for SENTINEL MONITOR with a hostname. Other subcommands need no preparation.
     ///
     /// @return a condition that becomes true once the request can be answered
     public BooleanSupplier prepare(Subcommand subcommand, List<String> arguments) {

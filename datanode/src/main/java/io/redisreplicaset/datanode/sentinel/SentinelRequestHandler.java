@@ -87,12 +87,12 @@ final class SentinelRequestHandler {
         Optional<MonitoredMaster> meant = Address.parse(words.get(0), words.get(1))
                 .flatMap(address -> self.groups.values().stream()
                         .filter(group -> group.master.isAt(address))
-                        // Several master names may share this address, and the request does not say which it means. Use
-                        // the one with the latest vote.
+                        // The request identifies the master only by address, and one address may be monitored under
+                        // several names. Use the name for which this Sentinel voted in the highest epoch.
                         .max(Comparator.comparingLong(group -> group.agreement.vote.epoch())));
         Vote vote = Vote.NONE;
-        // Grant no vote to our own id. A Sentinel that has taken over a peer's address sends requests to itself, and
-        // would count its vote twice.
+        // Ignore a vote request from this Sentinel itself, or its vote would count twice. This happens when it has been
+        // given the former IP address of another Sentinel.
         if (meant.isPresent() && Hello.isId(words.get(3)) && !words.get(3).equals(self.id)) {
             meant.get().agreement.grant(new Vote(words.get(3), epoch));
             vote = meant.get().agreement.vote;
@@ -105,7 +105,8 @@ final class SentinelRequestHandler {
 
     private RespValue monitor(List<String> words) {
         MonitoredMaster group = MonitoredMaster.monitor(self, words, self.names::admits);
-        // Do not vote again up to the current epoch: this master may have been monitored, voted on and removed before.
+        // Treat the current epoch as already voted in. If this master was removed and is now added again, the earlier
+        // vote is forgotten, and this Sentinel must not vote twice.
         group.agreement.vote = new Vote(Vote.NO_LEADER, self.epoch);
         group.options.set(Option.DOWN_AFTER_MILLISECONDS, Long.toString(self.millis(SentinelTimer.DEFAULT_DOWN_AFTER)));
         group.options.set(Option.FAILOVER_TIMEOUT, Long.toString(self.millis(SentinelTimer.DEFAULT_FAILOVER_TIMEOUT)));

@@ -6,7 +6,8 @@ import java.util.List;
 
 /// A master or a replica. It stays the same object, with its links, when a failover gives it the other role.
 final class Server extends Instance {
-    /// The INFO intervals during a failure, and right after SLAVEOF was sent.
+    /// The interval between INFO requests during a failure. Right after SLAVEOF, the even shorter `EAGER_MILLIS`
+    /// applies.
     private static final long FAST_INFO_MILLIS = 1000;
 
     private static final long EAGER_MILLIS = 50;
@@ -59,8 +60,8 @@ final class Server extends Instance {
         hellos.close();
     }
 
-    /// A responsive master also counts as down if it has reported the replica role for too long, or loads for too long
-    /// after a restart.
+    /// Whether the server appears down, usually because it does not answer PING. A master also counts as down if it
+    /// keeps reporting `role:slave`, or takes too long to load its data after a restart.
     @Override
     boolean seemsDown() {
         if (super.seemsDown()) {
@@ -109,7 +110,8 @@ final class Server extends Instance {
             return EAGER_MILLIS;
         }
         long usual = self.millis(SentinelTimer.INFO_PERIOD);
-        // Poll a new master often too, because its replicas may be about to connect.
+        // Send INFO more often to a new master, to discover its replicas as they connect. Do the same for a replica
+        // during a failure.
         boolean needsFastInfo = isMaster()
                 ? self.since(roleSince) < usual
                 : group.master.isDown || group.failover != null || !report.linkIsUp();
@@ -168,15 +170,17 @@ final class Server extends Instance {
         }
     }
 
-    /// Whether this supposed replica reports `role:master`, so that its offset is not comparable with the other
-    /// replicas'. False if it was promoted after the master went silent: that is the work of a failover leader that
-    /// died before announcing it.
+    /// Whether this replica wrongly reports `role:master`. Its offset then cannot be compared with the other
+    /// replicas'.
+    ///
+    /// A replica that was promoted after the master went silent does not count. Another Sentinel promoted it in a
+    /// failover, and died before announcing that.
     boolean isStrayMaster() {
         return report.isMaster() && promotedAt < group.master.pingMonitor.aliveAt;
     }
 
-    /// Points a replica back at the master if it reports the master role or another upstream. This Sentinel's view may
-    /// be stale, so it first waits long enough for a failover to be announced or to finish.
+    /// Sends SLAVEOF to a replica that claims to be a master or replicates from the wrong server. It waits first,
+    /// because the cause may be a failover that this Sentinel has not heard of yet.
     private void fixIfMisconfigured() {
         boolean acceptsCommands = !isDown && !pingMonitor.isLoading && pingMonitor.canSend();
         if (self.isTilted() || !acceptsCommands || follows(group.master) || !group.hasHealthyMaster()) {

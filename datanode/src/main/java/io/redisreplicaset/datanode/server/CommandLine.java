@@ -114,8 +114,8 @@ record CommandLine(
                 isSentinel ? Optional.of(lines) : Optional.empty());
     }
 
-    /// Removes the `--sentinel` mode flag and returns whether it was present. It is the flag if it comes first or has
-    /// no values; otherwise it starts a `sentinel` directive.
+    /// Removes the `--sentinel` flag from the arguments, and returns whether it was present. A later `--sentinel`
+    /// with values, as in `--sentinel announce-port 1`, is a config directive and stays.
     private static boolean takeSentinelSwitch(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i++) {
             if (arguments.get(i).equals(SENTINEL)

@@ -256,9 +256,8 @@ final class DataNode {
         listen(config, tls);
     }
 
-    /// Orders the event-loop tasks: first those that change the data and the replication stream, then those that report
-    /// to the replica set, then the observers. Each task thus sees the earlier tasks' effects in the same
-    /// iteration.
+    /// Returns the event-loop tasks in the order in which they run: persistence and replication, then communication
+    /// with the other nodes, then monitoring. Later tasks thus see the changes of the same iteration.
     private List<EventLoopTask> tasksInRunOrder(List<EventLoopTask> ofData, OomScore score) {
         List<EventLoopTask> parts = new ArrayList<>(ofData);
         membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort())));
@@ -277,8 +276,8 @@ final class DataNode {
         return parts;
     }
 
-    /// Resolves a circular dependency: these components are needed to construct the engine, but also run commands on
-    /// it.
+    /// Passes the command engine to the components that run commands, such as replication. They cannot get it in
+    /// their constructors, because the engine is built from them.
     private void connectToEngine(Snapshots snapshots) {
         replication.connect(engine);
         membership.ifPresent(present -> {
@@ -396,7 +395,8 @@ final class DataNode {
         return exit.code();
     }
 
-    /// Receives the events of the startup load, then starts replication and replica set membership.
+    /// Listens while the data is loaded from disk at startup. Afterwards it starts replication and joins the
+    /// replica set.
     private final class AfterLoad implements RdbStartupLoader.Listener {
         private final SnapshotLoad.Listener history;
 
@@ -420,8 +420,8 @@ final class DataNode {
             try {
                 membership.ifPresent(present -> present.boot(facts, loading.isVouchedFor()));
             } catch (IllegalArgumentException refused) {
-                // The directory belongs to another replica set or a newer release. Leave it unchanged for an
-                // administrator to inspect.
+                // The data directory was written by another replica set or by a newer release. Exit without changing
+                // it, so that an administrator can inspect it.
                 log.warning("The node can't start: " + refused.getMessage());
                 exit.exit(1);
                 return;

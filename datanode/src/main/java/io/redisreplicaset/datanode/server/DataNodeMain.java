@@ -24,7 +24,7 @@ import java.util.function.IntSupplier;
 public final class DataNodeMain {
     private static final int START_FAILED = 1;
 
-    /// The exit code for a fatal internal error.
+    /// The process exits with this code after a fatal internal error.
     private static final int FAULT = 70;
 
     /// The main thread's stack size. Scripts can nest values 1,000 deep, and those are serialized recursively. The OS
@@ -46,7 +46,7 @@ public final class DataNodeMain {
         }
         // Select JDK logging for Netty, which would otherwise search all jars for three absent logging libraries.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-        // Halting is safe: the event loop, the log and the admin port need no cleanup beyond process exit.
+        // Halt the JVM as soon as `run` returns. The event loop, the log and the admin port need no further cleanup.
         Thread mainThread = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "main-loop", STACK_BYTES);
         mainThread.setUncaughtExceptionHandler((_, fault) -> haltOnError(fault));
         mainThread.start();
@@ -98,8 +98,8 @@ public final class DataNodeMain {
         return exitCode(node::run, node::logFatal);
     }
 
-    /// Runs the node and returns its exit code. Errors such as running out of buffers are caught too, because a JVM
-    /// whose last thread dies of one exits with 0.
+    /// Runs the node and returns its exit code. It also catches an `Error` such as OutOfMemoryError. Uncaught, that
+    /// would kill the last thread, and the JVM would exit with code 0.
     static int exitCode(IntSupplier node, Consumer<Throwable> onFatal) {
         try {
             return node.getAsInt();

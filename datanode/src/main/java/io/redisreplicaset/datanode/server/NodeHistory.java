@@ -7,7 +7,8 @@ import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.persistence.aof.AofCommitRecord;
 import java.util.Optional;
 
-/// Connects the AOF to replication and replica set membership.
+/// Gives the AOF the replication state to store with the data. In return, it tells replication and the replica set
+/// which offset has reached the disk.
 record NodeHistory(Replication replication, Optional<ReplicaSetMember> member) implements AofHistory {
     @Override
     public Optional<ReplicationPosition> position() {

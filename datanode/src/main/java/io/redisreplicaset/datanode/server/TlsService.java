@@ -112,7 +112,7 @@ final class TlsService implements InfoSource {
         }
     }
 
-    @SuppressWarnings("resource") // the thread lives as long as the process
+    @SuppressWarnings("resource") // the executor is never closed, since it runs until the process exits
     private void begin(TlsReloader first) {
         renewal = first;
         loop.encryption().begin(first::active);

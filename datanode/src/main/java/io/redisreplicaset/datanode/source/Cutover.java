@@ -5,54 +5,60 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt to move writes from the source server to the replica set. Each stage sends commands to the source,
-/// pipelined with an INFO for its replication offset, and waits until a write quorum of the replica set reaches that
-/// offset.
+/// Runs the last step of an import: moving writes from the external Redis server (the source) to this replica set. Each
+/// stage sends commands to the source, followed by INFO to get its replication offset. It then waits until a write
+/// quorum of this replica set has reached that offset.
 ///
 /// ```
 ///   WAITING ──── caught up ───► HOLDING ─── caught up ───► FENCING ─── caught up ───► writes open here
 ///   no change    in 100 ms      CLIENT PAUSE    in 1 s     the source rejects         CLIENT UNPAUSE
 ///      │                           │                       writes permanently
-///      └── no master ──► FAILED ◄──┴── too slow, link lost ── │ the fence is rejected
+///      └── no master ──► FAILED ◄──┴── too slow, link lost ── │ blocking writes fails
 /// ```
-/// The last stage alone guarantees that no write is lost: its INFO follows the fence on the same connection. The pause
-/// may expire, be lifted by another client, or be rejected. It only makes the source's clients wait instead of fail
-/// while the attempt can still be aborted.
+/// Only FENCING guarantees that no write is lost, because it blocks writes and then reads the offset on the same
+/// connection. CLIENT PAUSE may expire, be lifted by another client, or be rejected. It only makes the source's clients
+/// wait instead of fail while aborting is still possible.
 ///
-/// **A fence is never undone.** This node may have been deposed without knowing it, and its successor may accept writes
-/// already. So from FENCING on an attempt only moves forward, and any later master can repeat it. An attempt that finds
-/// the source fenced starts in FENCING, since aborting would leave neither side writable.
+/// **The source's writes are never unblocked.** A new master may have replaced this node unnoticed, and may already
+/// accept writes. So FENCING only moves forward, and any later master can repeat it. If writes are already blocked at
+/// the start, the earlier stages are skipped, since aborting would leave neither side writable.
 ///
-/// **The fence is `min-replicas-to-write`, not `REPLICAOF`.** The source keeps its data and stays a master, so it can
-/// still serve the rest of its replication stream if the link or this node fails midway.
+/// **Writes are blocked with `min-replicas-to-write`, not `REPLICAOF`.** The source keeps its data and stays a master,
+/// so it can still send its remaining writes if the link or this node fails midway.
 public final class Cutover {
     static final long REHEARSAL_NANOS = 100_000_000;
     static final long HOLD_NANOS = 1_000_000_000;
     static final long RETRY_NANOS = 250_000_000;
 
-    /// The interval for polling a source that is itself a replica set, until a quorum of its nodes has recorded
-    /// that writes are blocked.
+    /// At the end of an import from another replica set, that replica set must block its writes. It is polled this
+    /// often until a quorum of its nodes has confirmed the block.
     private static final long POLL_NANOS = 1_000_000;
 
-    /// Pauses the source's writes. The pause expires by itself in case this node dies.
+    /// Pauses writes on the external Redis server being imported. The pause expires after 2 seconds, in case this
+    /// node dies.
     static final List<String> PAUSE = List.of("CLIENT", "PAUSE", "2000", "WRITE");
 
     static final List<String> UNPAUSE = List.of("CLIENT", "UNPAUSE");
 
-    /// Keeps the source's writes blocked across a restart, if the source has a writable config file.
+    /// Sent to the external Redis server being imported, so that its writes stay blocked after a restart. This
+    /// works only if its config file is writable.
     static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
 
-    /// Makes the source reject writes. `min-replicas-max-lag` is set too, because 0 would disable
-    /// `min-replicas-to-write`.
+    /// Makes the external Redis server being imported reject writes, by setting `min-replicas-to-write` impossibly
+    /// high. `min-replicas-max-lag` is set too, because 0 would disable that check.
     static final List<List<String>> FENCE = List.of(
             List.of("CONFIG", "SET", "min-replicas-max-lag", "10"),
             List.of("CONFIG", "SET", SourceInfo.FENCE_SETTING, SourceInfo.FENCE_VALUE));
 
-    /// Blocks writes on a source that is itself a replica set. A CONFIG SET on its master would not survive a failover.
+    /// Blocks writes on the server being imported, if it belongs to another of our replica sets. CONFIG SET is not
+    /// enough there, because a failover would undo it.
     static final List<List<String>> FENCE_OF_A_SET = List.of(List.of("REPLICASET", "YIELD"));
 
-    /// Progress of the CONFIG REWRITE that keeps the source's writes blocked across a restart. It runs before the
-    /// replica set accepts writes, because after that point a new master would not retry it if this one failed.
+    /// The progress of CONFIG REWRITE on the external Redis server being imported, which keeps its writes blocked
+    /// after a restart.
+    ///
+    /// It must run before this replica set accepts writes. The import counts as finished from then on, so nothing
+    /// would retry it after a failover.
     private enum Rewrite {
         NOT_YET,
         DUE,
@@ -66,20 +72,23 @@ public final class Cutover {
         FAILED
     }
 
-    /// The replica set's current replication progress.
+    /// How far this replica set has replicated the external Redis server being imported.
     ///
-    /// @param position the position in the source's replication stream; empty while not streaming
-    /// @param offset the corresponding offset in the replica set's own stream
-    /// @param committedOffset the offset in that stream that a write quorum has reached
+    /// @param position the position reached in the external server's replication stream; empty while not
+    ///     replicating
+    /// @param offset the same point, as this replica set's own replication offset
+    /// @param committedOffset this replica set's own offset that a write quorum has reached
     public record Progress(Optional<SourcePosition> position, long offset, long committedOffset) {}
 
     public sealed interface Step {
         record Wait() implements Step {}
 
-        /// Send these commands and INFO to the source, then call [#answered] or [#lost].
+        /// Tells the caller to send these commands, followed by INFO, to the external Redis server being
+        /// imported. The caller reports the result with [#answered] or [#lost].
         record Ask(List<List<String>> commands) implements Step {}
 
-        /// Start accepting writes, then send [#cleanupCommands] to the source.
+        /// Tells the caller that the import is complete. It must start accepting writes, then send
+        /// [#cleanupCommands] to the external Redis server.
         record Open() implements Step {}
     }
 
@@ -102,7 +111,8 @@ public final class Cutover {
     private long targetSinceNanos;
     private long offsetAtTarget = Long.MAX_VALUE;
 
-    /// @param fences false if the user guarantees that all writes to the source have stopped
+    /// @param fences whether to block writes on the external Redis server being imported; false if the user
+    ///     guarantees that they have already stopped
     public Cutover(boolean fences, long nowNanos) {
         this.fences = fences;
         this.notBeforeNanos = nowNanos;
@@ -116,12 +126,14 @@ public final class Cutover {
         return stage;
     }
 
-    /// Describes what the cut-over is waiting for, or why it failed.
+    /// A status message about moving writes from the external Redis server to this replica set: what the move is
+    /// waiting for, or why it failed.
     public String note() {
         return note;
     }
 
-    /// Summarizes the cut-over for the user. Called when the replica set starts accepting writes.
+    /// Tells the user how the import from the external Redis server ended, such as how long writes were paused.
+    /// Called when this replica set starts accepting writes.
     public String outcome(long nowNanos) {
         if (!fences) {
             return "all of the source's data was replicated, and its writes were not blocked";
@@ -137,7 +149,9 @@ public final class Cutover {
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
 
-    /// @param canAsk whether the control connection to the source is open and idle
+    /// Returns the next step in moving writes from the external Redis server to this replica set.
+    ///
+    /// @param canAsk whether the command connection to that server is open and idle
     public Step next(Progress held, boolean canAsk, long nowNanos) {
         if (held.position().isPresent()) {
             lastHeld = held.position();
@@ -188,8 +202,8 @@ public final class Cutover {
         note = "the source has not confirmed that it rejects writes";
     }
 
-    /// Whether the source's replication stream has diverged from ours, so that catching up is impossible. Blocking
-    /// the source's writes would then leave neither side writable.
+    /// Whether the external Redis server being imported now has a different replication history from ours. We could
+    /// then never catch up, so blocking its writes would leave neither side writable.
     private boolean hasDiverged() {
         return lastHeld.flatMap(position -> lastInfo.filter(info -> !info.continues(position)))
                 .isPresent();
@@ -218,7 +232,8 @@ public final class Cutover {
         return isOfSet ? FENCE_OF_A_SET : FENCE;
     }
 
-    /// Handles a reply from the source. It is safe to pass replies to requests that this cut-over did not send.
+    /// Handles a reply from the external Redis server being imported. It is safe to pass replies that this object
+    /// did not ask for.
     ///
     /// @param refusal the first error reply to the commands; empty if there was none
     public void answered(Optional<String> refusal, SourceInfo info, long nowNanos) {
@@ -264,11 +279,13 @@ public final class Cutover {
         }
     }
 
-    /// Handles the loss of the connection to the source. Commands in flight may have been executed.
+    /// Handles a lost connection to the external Redis server being imported. Unanswered commands may or may not
+    /// have run there.
     public void lost(String why, long nowNanos) {
         mayBeFenced |= stage == Stage.FENCING && isAsking;
         isAsking = false;
-        // The next connection may reach a different process, so repeat the CONFIG REWRITE.
+        // The external Redis server may have restarted or been replaced by the time we reconnect, so send CONFIG
+        // REWRITE again.
         rewrite = Rewrite.NOT_YET;
         switch (stage) {
             case WAITING -> {
@@ -300,14 +317,16 @@ public final class Cutover {
         target = null;
     }
 
-    /// Returns the cleanup commands to send to the source after the attempt. Later calls return none.
+    /// Returns CLIENT UNPAUSE if the external Redis server being imported may still be paused. The command is
+    /// returned only once.
     public List<List<String>> cleanupCommands() {
         List<List<String>> words = mayBePaused ? List.of(UNPAUSE) : List.of();
         mayBePaused = false;
         return words;
     }
 
-    /// Nanoseconds until [#next] may return a request without any new event; negative if overdue.
+    /// Nanoseconds until [#next] may send the next request to the external Redis server being imported; negative if
+    /// overdue.
     public long untilRequestNanos(long nowNanos) {
         return notBeforeNanos - nowNanos;
     }

@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// The address and credentials of the source server. Only the master has them, and only in memory.
+/// The address and credentials of the external Redis server being imported. Only the master has them, and only in
+/// memory.
 ///
-/// @param token identifies these values, so that the coordinator can check whether the node is up to date
+/// @param token identifies this version of the values, so that the operator can check whether the node is up to date
 /// @param user empty for the default user
 /// @param password empty for none
 public record SourceAccess(String token, String host, int port, String user, String password, Optional<Tls> tls) {
-    /// @param serverName the name that the source's certificate must match
+    /// The TLS settings for connecting to the external Redis server being imported.
+    ///
+    /// @param serverName the name that the server's certificate must match
     /// @param authorities trusted CAs as PEM; empty to use the public CAs
     /// @param certificate the client certificate for `key`, as PEM; empty for none
     public record Tls(String serverName, String authorities, String certificate, String key) {
@@ -53,7 +56,7 @@ public record SourceAccess(String token, String host, int port, String user, Str
                 tls);
     }
 
-    /// The AUTH command for the source; empty if there is no password.
+    /// The AUTH command for the external Redis server being imported; empty if there is no password.
     public Optional<List<String>> login() {
         return Optional.of(user.isEmpty() ? List.of("AUTH", password) : List.of("AUTH", user, password))
                 .filter(_ -> !password.isEmpty());

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The source server's state, parsed from `INFO`-style `name:value` lines.
+/// The state of the external Redis server being imported, parsed from `INFO`-style `name:value` lines.
 ///
 /// @param end its current replication id and offset
 /// @param fork the last position under its previous replication id, if it has one
-/// @param isSet whether it is a member of another replica set
+/// @param isSet whether the server belongs to another of our replica sets
 /// @param hasYielded whether that replica set rejects writes, even after a failover
-/// @param isClosed whether a cut-over has fenced it. Redis reports this only in the reply to [#SURVEY]
-/// @param scripts whether scripts can bypass the fence; reported only in the reply to [#SURVEY]
+/// @param isClosed whether an import has blocked the server's writes. For Redis, this is known only after the extra
+///     CONFIG GET and INFO queries in [#SURVEY]
+/// @param scripts whether Lua scripts can write despite that block; known only after the same queries
 public record SourceInfo(
         boolean isMaster,
         SourcePosition end,
@@ -27,16 +28,17 @@ public record SourceInfo(
     static final String FENCE_SETTING = "min-replicas-to-write";
     static final String FENCE_VALUE = "1000000";
 
-    /// The queries that a cut-over sends to the source to check whether its writes are already blocked, and whether
-    /// scripts could bypass that.
+    /// Queries sent to the external Redis server before an import blocks its writes. They show whether writes are
+    /// already blocked, and whether Lua scripts could still write afterwards.
     static final List<List<String>> SURVEY =
             List.of(List.of("CONFIG", "GET", FENCE_SETTING), List.of("INFO", "server"), List.of("INFO", "memory"));
 
-    /// Whether Lua scripts can still write to a source whose writes are blocked with `min-replicas-to-write`.
-    /// Before Redis 7.0 they ignore that setting.
+    /// Whether Lua scripts can still write to the external Redis server after an import has blocked its writes. The
+    /// block uses `min-replicas-to-write`, which scripts ignore before Redis 7.0.
     public enum Scripts {
         OBEY_FENCE,
-        /// Scripts would bypass `min-replicas-to-write`, but the source has none cached.
+        /// The external Redis server is older than 7.0, so Lua scripts could write despite
+        /// `min-replicas-to-write`. However, its script cache is empty.
         WOULD_PASS_FENCE,
         PASS_FENCE
     }
@@ -73,7 +75,7 @@ public record SourceInfo(
 
     /// Parses a replication id and offset from two INFO fields; empty if either is invalid.
     ///
-    /// @param beyond the amount to subtract from the reported offset
+    /// @param beyond subtracted from the offset: 1 for `second_repl_offset`, which points one byte past the end
     private static Optional<SourcePosition> position(Map<String, String> fields, String id, String offset, int beyond) {
         String hex = fields.getOrDefault(id, "");
         String number = fields.getOrDefault(offset, "");
@@ -82,12 +84,13 @@ public record SourceInfo(
                 : Optional.empty();
     }
 
-    /// Whether the source's replication stream continues from `held`, which may be newer than this INFO reply.
+    /// Whether the external Redis server still has the replication history that we have followed up to position
+    /// `held`. That position may be ahead of the offset in this INFO reply.
     boolean continues(SourcePosition held) {
         return end.id().equals(held.id()) || includes(held);
     }
 
-    /// Whether the source's replication history contains everything up to `held`.
+    /// Whether the external Redis server has every write up to the replication position `held`.
     public boolean includes(SourcePosition held) {
         return end.includes(held) || fork.filter(last -> last.includes(held)).isPresent();
     }

@@ -4,11 +4,12 @@ import io.redisreplicaset.datanode.membership.SourcePosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Measures the replica set's lag behind its source. The source's offset is polled, and the lag is the age of the
-/// oldest polled offset not yet reached. This needs no remote clock.
+/// Measures how far this replica set lags behind the external Redis server being imported. That server's offset is
+/// sampled periodically. The lag is the age of the oldest sample that replication has not reached, so only the local
+/// clock is needed.
 public final class SourceLag {
-    /// The maximum number of polled source offsets to remember until replication reaches them. Further samples are
-    /// dropped, which slightly understates a lag of minutes during catch-up.
+    /// The maximum number of samples of the external Redis server's offset that are kept for measuring lag. With a
+    /// lag of minutes, some samples are dropped, and the reported lag is slightly too low.
     private static final int MAX_OPEN = 256;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -24,7 +25,8 @@ public final class SourceLag {
     }
 
     public void recordSourcePosition(SourcePosition end, long nowNanos) {
-        // After the source changes its replication id, offsets under the old id will never be reached.
+        // Drop offset samples taken under an earlier replication id of the external Redis server. Replication will
+        // never reach them.
         open.removeIf(answer -> !answer.end().id().equals(end.id()));
         if (open.size() == MAX_OPEN) {
             open.removeLast();
@@ -39,13 +41,15 @@ public final class SourceLag {
         bytes = open.isEmpty() ? 0 : Math.max(0, open.getLast().end().offset() - held.offset());
     }
 
-    /// The lag in bytes, as of the source's last reported offset.
+    /// How many bytes this replica set is behind the last offset that the external Redis server reported.
     public long bytes() {
         return bytes;
     }
 
-    /// @param isConnected whether the source is streaming and responding; if not, the lag is the time since the replica
-    ///     set was last caught up
+    /// Returns the replication lag behind the external Redis server being imported.
+    ///
+    /// @param isConnected whether that server is replicating to us and responding. If not, the lag is the time
+    ///     since we were last caught up
     public long millis(boolean isConnected, long nowNanos) {
         if (!isConnected) {
             return (nowNanos - currentAtNanos) / NANOS_PER_MILLI;

@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.memory.DataReader;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// Reads a heap byte array as if it were one off-heap allocation.
+/// Adapts a byte array to the interface for reading off-heap memory, so that the same code can read both.
 final class ArrayReader implements DataReader {
     private final ByteBuffer bytes;
 

@@ -4,17 +4,18 @@ import io.redisreplicaset.datanode.memory.Memory;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
-/// Operations on one bucket chain of a [LinearHashTable]: a primary bucket and its overflow buckets.
+/// Lookup, insertion and removal in one bucket of a [LinearHashTable] and its overflow buckets.
 ///
-/// Records fill each bucket from the front. Each has a *tag*, a nonzero byte of its hash. A lookup compares all tags of
-/// a bucket in a few word operations.
+/// Entries fill each bucket from the front. For each, the bucket stores a *tag*: one nonzero byte of the key's hash. A
+/// lookup first compares the tags, up to eight at a time.
 final class BucketChain {
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGHS = 0x8080808080808080L;
 
     private BucketChain() {}
 
-    /// Returns the slot address of the key's record, or 0 if the key is absent.
+    /// Looks up a key in a chain of hash buckets. Returns the address of the bucket slot that points to its entry,
+    /// or 0 if the key is absent.
     static long find(Memory memory, KeyLayout layout, long first, byte tag, byte[] key, int offset, int length) {
         long wanted = ONES * (tag & 0xFF);
         for (long bucket = first; ; ) {
@@ -22,7 +23,7 @@ final class BucketChain {
             if (found != 0) {
                 return found;
             }
-            long tail = memory.getLong(bucket + Long.BYTES); // the last four hash tags and the overflow reference
+            long tail = memory.getLong(bucket + Long.BYTES); // hash bytes of slots 8-11, then the next-bucket link
             long others = (tail ^ wanted) | 0xFFFFFFFF00000000L;
             found = findIn(memory, layout, bucket, Long.BYTES, others, key, offset, length);
             int link = (int) (tail >>> Integer.SIZE);
@@ -33,13 +34,13 @@ final class BucketChain {
         }
     }
 
-    /// Searches eight slots of a bucket for the key. Returns the slot's address, or 0.
+    /// Searches eight slots of a hash bucket for the key. Returns the matching slot's address, or 0.
     ///
-    /// @param tags the slots' one-byte hashes XORed with the key's, so a zero byte marks a candidate
+    /// @param tags one byte per slot, which is zero if the slot's stored hash byte equals the key's
     private static long findIn(
             Memory memory, KeyLayout layout, long bucket, int index, long tags, byte[] key, int offset, int length) {
-        // Check each slot whose one-byte hash matches. `zeros` can report false positives, which the key comparison
-        // rejects.
+        // Visit each slot whose stored hash byte seems to match the key's. False matches are harmless, because the full
+        // key is compared next.
         for (long hits = zeros(tags); hits != 0; hits &= hits - 1) {
             long slot = Buckets.slotAt(bucket, index + (Long.numberOfTrailingZeros(hits) >>> 3));
             int reference = memory.getInt(slot);
@@ -55,12 +56,13 @@ final class BucketChain {
                 && memory.hasBytes(layout.keyAt(memory, record), key, offset, length);
     }
 
-    /// Returns a mask with the high bit set in each zero byte. Bytes above a zero byte may be false positives.
+    /// Finds the zero bytes in a long: the result has 0x80 in each of them. The lowest match is exact, but higher
+    /// ones may be false positives.
     private static long zeros(long bytes) {
         return (bytes - ONES) & ~bytes & HIGHS;
     }
 
-    /// Returns the slot address of a record, or 0 if it is not in this chain.
+    /// Returns the address of the bucket slot that points to the entry `record`, or 0 if no bucket in this chain does.
     static long slotOf(Memory memory, long first, int record) {
         for (long bucket = first; bucket != 0; bucket = next(memory, bucket)) {
             for (int index = 0; index < Buckets.SLOTS; index++) {
@@ -85,13 +87,13 @@ final class BucketChain {
         return Long.BYTES + (Long.numberOfTrailingZeros(hits) >>> 3);
     }
 
-    /// Counts the records in a bucket. Slots fill from the front, so the count is the index of the first zero tag.
+    /// Counts the used slots in a hash bucket. Slots fill from the front, so this is the index of the first empty one.
     static int taken(Memory memory, long bucket) {
         long free = zeros(memory.getLong(bucket));
         if (free != 0) {
             return Long.numberOfTrailingZeros(free) >>> 3;
         }
-        free = zeros(memory.getInt(bucket + Long.BYTES) & 0xFFFFFFFFL); // a full bucket yields 12
+        free = zeros(memory.getInt(bucket + Long.BYTES) & 0xFFFFFFFFL); // zero padding makes a full bucket count as 12
         return Long.BYTES + (Long.numberOfTrailingZeros(free) >>> 3);
     }
 
@@ -131,13 +133,14 @@ final class BucketChain {
         memory.putInt(Buckets.linkAt(bucket), further);
     }
 
-    /// Replaces the record in a slot, keeping the slot's hash tag.
+    /// Points a bucket slot at another entry. The key must be the same, because the slot's stored hash byte is not
+    /// updated.
     static void replace(Memory memory, long slot, int record) {
         memory.willWrite(slot, Integer.BYTES);
         memory.putInt(slot, record);
     }
 
-    /// Removes a record and moves the chain's last record into its slot.
+    /// Removes the entry in a bucket slot. The last entry of the bucket chain moves there, so that no gap remains.
     static void remove(Memory memory, long first, long slot) {
         long before = 0;
         long last = first;

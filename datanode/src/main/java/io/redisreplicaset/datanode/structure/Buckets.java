@@ -2,14 +2,15 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 
-/// The memory layout of a [LinearHashTable], used by the main thread and by snapshot readers.
+/// The off-heap layout of a [LinearHashTable], used by the main thread and by snapshot readers. Each field is shown
+/// with its byte offset:
 ///
 /// ```
-///     header:  0 long records | 8 int buckets | 16 references of the extents
-///     bucket:  0 12 one-byte tags, 0 if empty | 12 reference of the overflow bucket | 16 12 record references
+///     header:  0: entry count (long) | 8: bucket count (int) | 16: references to the bucket arrays
+///     bucket:  0: a hash byte for each of 12 slots, 0 if empty | 12: overflow bucket | 16: 12 entry references
 /// ```
 ///
-/// A bucket is one CPU cache line. Records fill a bucket chain from the front, without gaps.
+/// A bucket is one CPU cache line. Entries fill a bucket chain from the front, without gaps.
 final class Buckets {
     static final int SIZE = 64;
     static final int SLOTS = 12;
@@ -42,7 +43,8 @@ final class Buckets {
         return EXTENTS.at(data, extentsAt(header), number);
     }
 
-    /// Returns the bucket for a hash. One more hash bit is used if the bucket has already been split.
+    /// Returns the bucket that the hash's low bits select. The table grows by splitting one bucket at a time, so
+    /// buckets that are already split use one more bit.
     static long bucketOf(DataReader data, long header, int hash) {
         int buckets = count(data, header);
         int powerOfTwo = Integer.highestOneBit(buckets);

@@ -5,11 +5,15 @@ import io.redisreplicaset.datanode.memory.Memory;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
-/// A counted B+ tree: a sequence of entries with O(log n) lookup by sort order or by position.
+/// A B+ tree with O(log n) lookup by sort order or by position. It stores large sorted sets, lists and streams.
 ///
-/// An entry is a number and a record reference. A sorted set orders its members by score and bytes ([SeekPredicate]); a
-/// list uses only positions; a stream uses the first id of each stream node as the number. If the record is a
-/// [Listpack], the entry may have a *weight*: its element count. Positions count elements, not entries.
+/// Each entry has a 64-bit number and a *record*, a reference to its data:
+/// - A sorted set orders its entries by score, then by member ([SeekPredicate]).
+/// - A list uses only positions.
+/// - A stream's number is the first id of each stream node.
+///
+/// If the data is a [Listpack], the entry may have a *weight*: the listpack's element count. Positions then count
+/// elements, not entries.
 ///
 /// All changes go through [TreeCursor] or [TreeEnd].
 public final class CountedBTree {
@@ -24,7 +28,8 @@ public final class CountedBTree {
         this.path = new TreePath(memory, memory.at(root));
     }
 
-    /// Iterates over a tree from its first entry, in live or snapshot data. The tree must not change meanwhile.
+    /// Iterates over a B+ tree from its first entry. The tree must not change meanwhile. `data` can be live memory
+    /// or a snapshot.
     public static TreeIterator iterator(DataReader data, int root) {
         long header = data.at(root);
         long node = data.at(data.getInt(header));
@@ -35,12 +40,13 @@ public final class CountedBTree {
         return new TreeIterator(data, leaves, node, data.getLong(header + TreePath.WEIGHT));
     }
 
-    /// Returns a tree's element count without creating a view object.
+    /// Returns the number of elements in the tree at `root`, without allocating a `CountedBTree` object.
     public static long size(DataReader data, int root) {
         return data.getLong(data.at(root) + TreePath.WEIGHT);
     }
 
-    /// Returns the last record of a non-empty, unweighted tree without creating a view object.
+    /// Returns a reference to the tree's last element, without allocating a `CountedBTree` object. The tree must be
+    /// non-empty and have one element per entry, as in a sorted set.
     public static int lastRecord(DataReader data, int root) {
         long header = data.at(root);
         int piece = data.getInt(header);
@@ -50,16 +56,18 @@ public final class CountedBTree {
         return piece;
     }
 
-    /// The last child of a node, or the last record of a leaf.
+    /// Returns the last child of an inner B+ tree node. For a leaf (`level` 0), returns the reference to its last
+    /// element.
     private static int lastOf(DataReader data, int reference, int level) {
         long node = data.at(reference);
         int last = NodeLayout.entries(data, node) - 1;
         return level == 0 ? NodeLayout.LEAF.record(data, node, last) : NodeLayout.INNER.child(data, node, last);
     }
 
-    /// Prefetches the last records of several trees into the CPU cache, descending all trees one level at a time.
+    /// Loads the last element of each of several B+ trees into the CPU cache. All trees are descended together, one
+    /// level at a time. Each must be non-empty and have one element per entry.
     ///
-    /// @param references on entry, the trees, non-empty and unweighted; on return, their last records
+    /// @param references the trees; each is overwritten with a reference to its last element
     public static void prefetchLast(DataReader data, int[] references, int count) {
         data.prefetch(references, 0, count);
         int[] heights = new int[count];
@@ -80,10 +88,10 @@ public final class CountedBTree {
         data.prefetch(references, 0, count);
     }
 
-    /// Makes an empty tree.
+    /// Creates an empty tree.
     ///
-    /// @param hasWeights whether entries hold more than one element each
-    /// @return its reference
+    /// @param hasWeights whether an entry can hold several elements, as a listpack does
+    /// @return the tree's off-heap reference
     public static int create(Memory memory, boolean hasWeights) {
         int root = memory.allocate(TreePath.HEADER_SIZE);
         long header = memory.at(root);
@@ -97,25 +105,27 @@ public final class CountedBTree {
         return root;
     }
 
-    /// The number of elements, which in an unweighted tree equals the number of entries.
+    /// The number of elements in the tree. If entries are listpacks with element counts, each element in them counts.
     public long size() {
         return path.size();
     }
 
     // --- finding ---
 
-    /// Returns a cursor at the first entry for which the predicate is false, or at the end.
+    /// Returns a cursor at the first entry that does not sort before the target of `order`. If there is none, the
+    /// cursor is at the end.
     public TreeCursor find(SeekPredicate order) {
         path.descend(order);
         return new TreeCursor(path, memory, path.position());
     }
 
-    /// The entry that holds the element at a position, or the end.
+    /// Returns a cursor at the entry that contains the element with this index. If the index is too large, the
+    /// cursor is at the end.
     public TreeCursor at(long position) {
         return new TreeCursor(path, memory, position);
     }
 
-    /// The number of elements before the position that the predicate selects.
+    /// Returns the number of elements that sort before the target of `order`, as for ZRANK.
     public long rank(SeekPredicate order) {
         path.descend(order);
         return path.position();
@@ -123,27 +133,28 @@ public final class CountedBTree {
 
     // --- adding ---
 
-    /// Inserts an entry at the position that the predicate selects.
+    /// Inserts an entry in sort order. `order` tells which existing entries come before it.
     public void add(SeekPredicate order, long number, int record, int weight) {
         path.descend(order);
         path.insert(number, record, weight);
     }
 
-    /// Removes the first entry for which the predicate is false, which must exist. The caller takes ownership of its
-    /// record.
+    /// Removes the entry that `order` searches for, which must exist. The caller must free the data that the entry
+    /// pointed to.
     public void remove(SeekPredicate order) {
         path.descend(order);
         if (path.index() == NodeLayout.entries(memory, path.leaf())) {
-            path.seek(path.position()); // the entry is the first of the next leaf
+            path.seek(path.position()); // past the end of this leaf, so move to the next leaf
         }
         path.remove();
     }
 
     // --- bulk operations ---
 
-    /// Removes the entries that lie entirely between two element positions.
+    /// Removes the entries whose elements all lie in the index range `[from, to)`. A listpack that is only partly
+    /// in the range stays.
     ///
-    /// @param free receives and takes ownership of each record
+    /// @param free takes ownership of each removed entry's data
     /// @return the number of elements removed
     public long removeRun(long from, long to, IntConsumer free) {
         long position = path.seek(from);
@@ -183,10 +194,10 @@ public final class CountedBTree {
         return true;
     }
 
-    /// Incrementally defragments the tree's nodes and records.
+    /// Runs one step of defragmenting the tree's nodes and the data that they point to.
     ///
-    /// @param from the first position: 0, then the result of the previous call
-    /// @param move relocates a record if needed and returns its current reference
+    /// @param from the position to start at: 0, or the result of the previous call
+    /// @param move moves an entry's data if needed, and returns its current reference
     /// @return the position to continue from, or 0 when done
     public long compact(long from, int maxLeaves, IntUnaryOperator move) {
         long position = from;

@@ -4,9 +4,10 @@ import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.List;
 
-/// The numbered databases. Each has a [LinearHashTable] of keys and two [SamplingIndex] indexes: keys with a TTL, and
-/// hashes with field TTLs. The active databases are reachable from the off-heap roots, so a snapshot sees their
-/// numbering as of its start.
+/// The numbered databases that SELECT chooses from. Each has a [LinearHashTable] of keys and two [SamplingIndex]
+/// indexes: keys with a TTL, and hashes with field TTLs.
+///
+/// The list of databases is stored off-heap like the data, so SWAPDB does not affect a running snapshot.
 ///
 /// ```
 ///     root:  reference of the list
@@ -25,7 +26,7 @@ public final class Databases {
     private final long list;
     private final Contents[] contents;
 
-    /// Creates empty databases. They replace the ones in use only when `activate` is called.
+    /// Creates `count` empty databases. The server's current databases stay in use until `activate` is called.
     public Databases(Memory memory, KeyHash hashing, KeyLayout layout, int count) {
         this.memory = memory;
         this.hashing = hashing;
@@ -39,7 +40,8 @@ public final class Databases {
         }
     }
 
-    /// Makes these the databases that snapshots read, by storing their reference at a fixed off-heap address.
+    /// Makes these the server's current databases. Their reference is stored at a fixed off-heap address, where RDB
+    /// snapshots look for it.
     public void activate() {
         memory.willWrite(Memory.ROOTS, Integer.BYTES);
         memory.putInt(Memory.ROOTS, reference);
@@ -91,9 +93,9 @@ public final class Databases {
         set(other, ofOne);
     }
 
-    /// A database's key table and TTL indexes. After a flush they stay allocated until the caller frees them.
+    /// One database's keys and TTL indexes. FLUSHDB only detaches them, and the caller frees their memory later.
     public record Contents(LinearHashTable table, SamplingIndex expiring, SamplingIndex expiringHashes) {
-        /// Frees both TTL indexes, but not the records they refer to.
+        /// Frees the database's two TTL indexes. The keys that they point to are not freed.
         public void freeIndexes() {
             expiring.destroy();
             expiringHashes.destroy();
@@ -109,25 +111,26 @@ public final class Databases {
         return emptied;
     }
 
-    /// Discards these databases, which must be inactive. This object must not be used afterwards.
+    /// Discards these databases, which must not be the server's current ones. This object must not be used
+    /// afterwards.
     ///
-    /// @return their contents, which the caller frees incrementally
+    /// @return their keys and TTL indexes, which the caller frees incrementally
     public List<Contents> discard() {
         memory.free(reference);
         return List.of(contents);
     }
 
-    /// The number of databases, in live or snapshot data.
+    /// Returns the number of databases. `data` can be live memory or a snapshot.
     public static int count(DataReader data) {
         return data.getInt(data.at(data.getInt(Memory.ROOTS)));
     }
 
-    /// The number of keys with a TTL in a database, in live or snapshot data.
+    /// Returns the number of keys with a TTL in a database. `data` can be live memory or a snapshot.
     public static int expiring(DataReader data, int database) {
         return indexSize(data, database, EXPIRING);
     }
 
-    /// The number of hashes with field TTLs in a database, in live or snapshot data.
+    /// Returns the number of hashes with field TTLs in a database. `data` can be live memory or a snapshot.
     public static int expiringHashes(DataReader data, int database) {
         return indexSize(data, database, EXPIRING_HASHES);
     }

@@ -4,11 +4,11 @@ import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 
-/// An array that grows without moving its items. They are stored in extents, allocations that double in size. The
-/// extent references are an int array in the header of the owning structure.
+/// An off-heap array that grows without moving its items. It consists of chunks called *extents*, each twice as large
+/// as the one before. The structure that owns the array keeps their references in its header.
 ///
-/// A large extent is allocated one segment at a time, and the header refers to an int array of its segments. Otherwise
-/// one insert could add a quarter to the data's size, which is more than a full data node has free or can load.
+/// A large extent is allocated in fixed-size segments as it fills, and the header then refers to a table of them.
+/// Otherwise one insert could raise memory use by a quarter, which a nearly full node could neither allocate nor load.
 ///
 /// @param itemBytes the size of an item
 /// @param firstShift log2 of the number of items in the first extent
@@ -16,13 +16,14 @@ record Extents(int itemBytes, int firstShift) {
     private static final int SEGMENT_SHIFT = 15;
     private static final int SEGMENT_ITEMS = 1 << SEGMENT_SHIFT;
 
-    /// The bytes that the owning structure must reserve in its header for the references to this array's allocations.
+    /// The size in bytes of the table that points to the array's chunks. The structure that owns the array keeps
+    /// this table in its header.
     int headerBytes() {
         return (Integer.SIZE - firstShift) * Integer.BYTES;
     }
 
-    /// Biases an item's index by the length of the first extent (allocation). Extents double in size, so the
-    /// result's highest bit selects the extent, and the other bits are the index within it.
+    /// Adds the first chunk's length to an array index. The array's chunks double in size, so the sum's highest bit
+    /// identifies the item's chunk, and the other bits are its index there.
     private int number(int item) {
         return item + (1 << firstShift);
     }
@@ -35,12 +36,12 @@ record Extents(int itemBytes, int firstShift) {
         return number >= 2 * SEGMENT_ITEMS;
     }
 
-    /// The capacity, in items, of the allocation that holds an item.
+    /// The array is stored in chunks. Returns how many items fit in the chunk that holds the given item.
     private static int allocationItems(int number) {
         return Math.min(SEGMENT_ITEMS, Integer.highestOneBit(number));
     }
 
-    /// Returns the address that stores the reference to the allocation holding an item.
+    /// The array is stored in chunks. Returns the address of the pointer to the given item's chunk.
     private long allocationSlot(DataReader data, long header, int number) {
         long slot = slotOf(header, number);
         if (!isSegmented(number)) {
@@ -64,23 +65,23 @@ record Extents(int itemBytes, int firstShift) {
         return data.at(allocation) + (long) indexInAllocation(number) * itemBytes;
     }
 
-    /// Whether an item is the first in one of the allocations that make up the array.
+    /// Whether the item at this index starts a new memory chunk of the array.
     boolean isFirst(int item) {
         return firstOf(item) == item;
     }
 
-    /// The index of the first item in the same allocation as `item`.
+    /// The array is stored in chunks. Returns the index at which the chunk that holds `item` starts.
     int firstOf(int item) {
         return item - indexInAllocation(number(item));
     }
 
-    /// The number of contiguous items from `item` to the end of the allocation that holds it.
+    /// The array is stored in chunks. Returns the number of items from `item` to the end of its chunk.
     int contiguousItems(int item) {
         int number = number(item);
         return allocationItems(number) - indexInAllocation(number);
     }
 
-    /// Grows the array by one allocation, which starts at item `first`. If that fails, nothing changes.
+    /// Grows the array by allocating a chunk for the items from index `first` on. If memory runs out, nothing changes.
     void add(Memory memory, long header, int first) {
         int number = number(first);
         int allocation = memory.allocate((long) allocationItems(number) * itemBytes);
@@ -96,7 +97,7 @@ record Extents(int itemBytes, int firstShift) {
         store(memory, allocationSlot(memory, header, number), allocation);
     }
 
-    /// Shrinks the array by freeing its last allocation, which starts at item `first`.
+    /// Shrinks the array by freeing its last chunk, which starts at index `first`.
     void remove(Memory memory, long header, int first) {
         int number = number(first);
         memory.free(memory.getInt(allocationSlot(memory, header, number)));
@@ -105,8 +106,8 @@ record Extents(int itemBytes, int firstShift) {
         }
     }
 
-    /// Defragments the array's small allocations, and the tables that refer to its large ones. Large allocations
-    /// cause no fragmentation.
+    /// Defragments the array by moving its small chunks and its pointer tables. Large chunks stay in place, because
+    /// they cause no fragmentation.
     void compact(Memory memory, long header, int items) {
         for (int first = 0; first < items; first += number(first)) {
             long slot = slotOf(header, number(first));

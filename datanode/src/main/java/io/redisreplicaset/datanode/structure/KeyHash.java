@@ -10,7 +10,8 @@ public final class KeyHash {
     private final long secret0;
     private final long secret1;
 
-    /// Reused for short keys. A longer key gets its own array, so that one huge key does not keep its size in heap.
+    /// A reusable buffer into which an off-heap key is copied for hashing. A longer key gets a temporary array, so
+    /// this buffer never grows.
     private final byte[] scratch = new byte[4096];
 
     public KeyHash(long secret0, long secret1) {

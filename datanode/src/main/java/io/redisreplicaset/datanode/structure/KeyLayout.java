@@ -2,8 +2,7 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 
-/// Locates the key within a hash table record. A record is one allocation, whose other contents are opaque to the
-/// table.
+/// Tells the hash table where the key is stored within an entry. The table knows nothing else about an entry's layout.
 public interface KeyLayout {
     long keyAt(DataReader data, long record);
 

@@ -7,23 +7,24 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 
-/// A hash table of records that grows and shrinks by one bucket at a time (linear hashing). There is no second table
-/// for rehashing, and an insertion or removal splits or merges at most one bucket.
+/// An off-heap hash table that grows and shrinks by one bucket at a time (linear hashing). It needs no second table for
+/// rehashing: an insertion or removal splits or merges at most one bucket.
 ///
-/// A *slot* is the address of a record's reference, valid until the table next changes. This object is a lightweight
-/// view and may be created per command.
+/// A *record* is one entry: an allocation that contains its key. A *slot* is the address in a bucket that points to a
+/// record, and is valid until the table next changes. This object only wraps the off-heap data, so it is cheap to
+/// create per command.
 ///
 /// @see <a href="https://en.wikipedia.org/wiki/Linear_hashing">Litwin's linear hashing</a>
 public final class LinearHashTable {
-    /// The table's average overhead per record.
+    /// The average bytes of bucket memory per hash table entry.
     public static final int BYTES_PER_RECORD = 10;
 
-    /// The load factors, in records per bucket, at which the table grows and shrinks.
+    /// The table grows when it averages more than this many entries per bucket. It shrinks below half of that.
     private static final int FULL = 8;
 
     private static final int SPARSE = FULL / 2;
 
-    /// The assumed maximum of records in a bucket chain. A longer chain is astronomically unlikely.
+    /// The most entries that a bucket and its overflow buckets are assumed to hold. More are astronomically unlikely.
     private static final int LONGEST_CHAIN = 64;
 
     private static final int QUICK_PROBES = 4;
@@ -35,7 +36,7 @@ public final class LinearHashTable {
     private int root;
     private long header;
 
-    /// Scratch space for the records and hash tags being moved by a bucket split or merge.
+    /// Temporarily holds a bucket's entries while the bucket is split or merged.
     private int[] moving = {};
 
     private byte[] tags = {};
@@ -98,12 +99,13 @@ public final class LinearHashTable {
         return BucketChain.find(memory, layout, bucketOf(hash), tag(hash), key, offset, length);
     }
 
-    /// Whether the bucket chain for `hash` contains the record. The record is not read, so it may already be freed.
+    /// Whether the table contains the entry `record`, whose key has this hash. Only references are compared, so it
+    /// is safe to ask about a freed entry.
     public boolean has(int hash, int record) {
         return BucketChain.slotOf(memory, bucketOf(hash), record) != 0;
     }
 
-    /// Returns the address of the bucket slot that refers to `record`, which must be in the table.
+    /// Returns the address of the bucket slot that points to the entry `record`. The entry must be in the table.
     public long slotOf(int hash, int record) {
         long slot = BucketChain.slotOf(memory, bucketOf(hash), record);
         if (slot == 0) {
@@ -113,10 +115,9 @@ public final class LinearHashTable {
         return slot;
     }
 
-    /// Prefetches the memory that [#find] needs for several keys into the CPU cache: first all buckets, then all
-    /// records.
+    /// Speeds up [#find] for several keys, by loading their buckets and then their entries into the CPU cache.
     ///
-    /// @param references on entry, each key's table; on return, its candidate record, or 0
+    /// @param references each key's hash table; overwritten with the entry that probably matches the key, or 0
     public static void prefetch(Memory memory, int[] references, int[] hashes, int count) {
         for (int i = 0; i < count; i++) {
             references[i] = memory.reference(Buckets.bucketOf(memory, memory.at(references[i]), hashes[i]));
@@ -130,12 +131,12 @@ public final class LinearHashTable {
         memory.prefetchFully(references, 0, count);
     }
 
-    /// Returns the reference of the entry that a bucket slot points to.
+    /// Returns the hash table entry in a slot that `find` returned, as an off-heap reference.
     public int record(long slot) {
         return memory.getInt(slot);
     }
 
-    /// Adds a record whose key is not in the table.
+    /// Adds an entry. Its key must not be in the table yet.
     public void add(int hash, int record) {
         BucketChain.add(memory, bucketOf(hash), tag(hash), record);
         resize(1);
@@ -149,12 +150,12 @@ public final class LinearHashTable {
         memory.putLong(header, size() + change);
     }
 
-    /// Replaces a slot's record with one that has the same key. The caller takes ownership of the old record.
+    /// Replaces the entry in a slot with another that has the same key. The caller must free the old entry.
     public void replace(long slot, int record) {
         BucketChain.replace(memory, slot, record);
     }
 
-    /// Removes a record without freeing it; the caller takes ownership.
+    /// Removes an entry from the hash table. The caller is responsible for freeing it.
     public void remove(int hash, long slot) {
         BucketChain.remove(memory, bucketOf(hash), slot);
         resize(-1);
@@ -169,10 +170,10 @@ public final class LinearHashTable {
 
     // --- growing and shrinking ---
 
-    /// Grows the table in advance for `records` records, so that adding them causes no rehashing.
+    /// Grows the table in advance to hold the given number of entries, so that adding them causes no rehashing.
     ///
     /// @param max the maximum number of buckets to add in this call
-    /// @return true if the table is now large enough, or memory has run out
+    /// @return true if no further call is needed: the table is large enough, or memory has run out
     public boolean reserve(long records, int max) {
         int before = buckets();
         int wanted = (int) Math.min((records + FULL - 1) / FULL, before + (long) max);
@@ -186,8 +187,8 @@ public final class LinearHashTable {
         return (long) buckets() * FULL >= records;
     }
 
-    /// Shrinks a table that received fewer records than were passed to [#reserve], because random sampling is slow in a
-    /// sparse table.
+    /// Removes surplus buckets after [#reserve] was called with too high an estimate. Picking a random entry is
+    /// slow in a mostly empty table.
     ///
     /// @param max the maximum number of buckets to remove in this call
     /// @return whether any bucket was removed
@@ -228,8 +229,8 @@ public final class LinearHashTable {
         }
     }
 
-    /// Merges the last bucket into the one it was split from. Does nothing if the overflow bucket that this may need
-    /// cannot be reserved.
+    /// Shrinks the table by merging its last bucket into the one it was split from. The merge may need a new
+    /// overflow bucket, so it is skipped if memory is full.
     private void merge() {
         if (!memory.prepare(Buckets.SIZE)) {
             return;
@@ -239,7 +240,7 @@ public final class LinearHashTable {
         long target = bucket(removed - Integer.highestOneBit(removed));
         setBuckets(removed);
         for (int i = 0; i < count; i++) {
-            BucketChain.add(memory, target, tags[i], moving[i]); // reuses the stored hash byte: no rehashing
+            BucketChain.add(memory, target, tags[i], moving[i]); // no need to hash the key again
         }
         if (Buckets.EXTENTS.isFirst(removed)) {
             Buckets.EXTENTS.remove(memory, Buckets.extentsAt(header), removed);
@@ -251,9 +252,10 @@ public final class LinearHashTable {
         memory.putInt(Buckets.countAt(header), count);
     }
 
-    /// Empties a chain of buckets into `moving` and `tags`, and frees all but the first.
+    /// Moves all entries of a bucket chain into the `moving` array, and their hash bytes into `tags`. Frees the
+    /// chain's overflow buckets.
     ///
-    /// @return how many records there were
+    /// @return the number of entries
     private int takeAll(long first) {
         int count = 0;
         for (long bucket = first; bucket != 0; ) {
@@ -278,12 +280,12 @@ public final class LinearHashTable {
 
     // --- scanning and sampling ---
 
-    /// Performs one SCAN step. A record that is present throughout the scan is visited at least once, whatever changes
-    /// between steps; one that is absent throughout is never visited. The visitor must not modify the table.
+    /// Performs one SCAN step. An entry that exists throughout the scan is visited at least once, and one that is
+    /// absent throughout is never visited. The visitor must not modify the table.
     ///
-    /// The bucket count, rounded down to a power of two, determines how many low cursor bits are used. They are
-    /// incremented in reverse bit order. A step visits that bucket and the one split from it, if any. Progress is
-    /// therefore a set of hash suffixes, which stays valid as the table grows or shrinks.
+    /// As in Redis, the cursor is a bucket index that is incremented in reverse bit order, so it stays valid when
+    /// the table grows or shrinks. It ranges over the bucket count rounded down to a power of two. A step visits
+    /// that bucket and the one split from it, if any.
     ///
     /// @param cursor 0 to start
     /// @return the next cursor, or 0 when the scan is complete
@@ -298,17 +300,19 @@ public final class LinearHashTable {
         return Long.reverse(Long.reverse(cursor | -(long) powerOfTwo) + 1);
     }
 
-    /// Returns a uniformly random record, or 0 if the table is empty.
+    /// Returns a random entry, each with equal probability, or 0 if the table is empty.
     public int random(RandomGenerator random) {
         int record = 0;
         while (record == 0 && size() > 0) {
-            // Pick among more slots than any chain has, so that records in short chains are not favored.
+            // Treat all bucket chains as equally long, and retry if the chosen slot is empty. Otherwise entries in
+            // short chains would be picked more often.
             record = probe(random, LONGEST_CHAIN);
         }
         return record;
     }
 
-    /// As [#random] with a fraction of the cache misses, but less likely to find a record in an overflow bucket.
+    /// Returns a random entry with far fewer cache misses than [#random]. The choice is not uniform: entries in
+    /// overflow buckets are picked less often.
     public int sample(RandomGenerator random) {
         int record = 0;
         for (int i = 0; i < QUICK_PROBES && record == 0 && size() > 0; i++) {
@@ -317,8 +321,8 @@ public final class LinearHashTable {
         return record == 0 ? random(random) : record;
     }
 
-    /// Picks a random chain and a random slot among its first `places` slots. Returns that record, or 0 if the slot is
-    /// empty.
+    /// Makes one attempt to pick a random entry: chooses a bucket chain, then one of its first `places` slots.
+    /// Returns 0 if that slot is empty.
     private int probe(RandomGenerator random, int places) {
         long bucket = bucket(random.nextInt(buckets()));
         int index = random.nextInt(places);
@@ -358,16 +362,16 @@ public final class LinearHashTable {
         return root;
     }
 
-    /// Frees the table incrementally, from the last bucket to the first. No other operation is allowed once this has
-    /// started.
+    /// Frees up to `maxBuckets` buckets, starting with the last. After the first call, the table must not be used
+    /// for anything else.
     ///
-    /// @param free receives and takes ownership of each record
+    /// @param free takes ownership of each entry
     /// @return whether the table is completely freed
     public boolean freeIncrementally(int maxBuckets, IntConsumer free) {
         int left = buckets();
         for (int i = 0; i < maxBuckets && left > 0; i++) {
             int count = takeAll(bucket(--left));
-            memory.prefetch(moving, 0, count); // prefetch, since freeing a record reads it
+            memory.prefetch(moving, 0, count); // freeing an entry reads it, so load it into the CPU cache
             for (int j = 0; j < count; j++) {
                 free.accept(moving[j]);
             }

@@ -2,23 +2,23 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// A mutable listpack in one allocation, byte-compatible with Redis. It stores small collections and the leaves of
-/// large lists and streams, and is written to an RDB unchanged.
+/// A mutable off-heap listpack, byte-compatible with Redis. It stores small collections and parts of large lists and
+/// streams, and is written to an RDB unchanged.
 ///
-/// A change may reallocate the listpack, so the caller must store the new [#reference]. Offsets before the change stay
-/// valid, and methods return the offset to continue from.
+/// A change may move the listpack, so the caller must store its new [#reference]. Elements in front of the changed one
+/// keep their offsets, and methods return the offset to continue from.
 ///
-/// A listpack starts at the start of its allocation, unless it was made by [#createForPrepend]. In that case the caller
-/// must also store the [#gap].
+/// [#createForPrepend] leaves free space in front of the listpack. The caller must then also store the size of that
+/// space, the [#gap].
 public final class Listpack extends ListpackReader {
     private static final int EMPTY_BYTES = 7;
 
-    /// Up to this size, a listpack is reallocated if changing it in place would trigger copy-on-write for a running
-    /// snapshot.
+    /// While a snapshot runs, a listpack up to this size is copied to new memory when it changes. Changing it in
+    /// place would trigger copy-on-write.
     private static final int MAX_COPY_BYTES = 2048;
 
-    /// A shrinking listpack is reallocated once its unused space exceeds half of its allocation by more than this many
-    /// bytes.
+    /// A shrinking listpack moves to a smaller allocation when it fills less than half of its current one, with
+    /// this many bytes of tolerance.
     private static final int MAX_UNUSED = 32;
 
     private static final int MAX_SPARE = 1024;
@@ -46,8 +46,8 @@ public final class Listpack extends ListpackReader {
         return empty(memory, memory.allocate(Math.max(EMPTY_BYTES, capacityBytes)), 0);
     }
 
-    /// Creates an empty listpack at the end of its allocation, so that [#prepend] can grow it to the given size without
-    /// moving elements.
+    /// Creates an empty listpack with its free space in front. [#prepend] can then grow it to `capacityBytes`
+    /// without moving elements.
     public static Listpack createForPrepend(Memory memory, int capacityBytes) {
         int allocation = memory.allocate(Math.max(EMPTY_BYTES, capacityBytes));
         return empty(memory, allocation, memory.sizeOf(allocation) - EMPTY_BYTES);
@@ -71,7 +71,8 @@ public final class Listpack extends ListpackReader {
         return reference;
     }
 
-    /// The free bytes before the listpack in its allocation. Every change except [#prepend] resets this to 0.
+    /// The number of free bytes in front of the listpack, into which [#prepend] can grow it. Any other change
+    /// removes this space.
     public long gap() {
         return start - memory.at(reference);
     }
@@ -88,7 +89,8 @@ public final class Listpack extends ListpackReader {
         return insertBefore(at, new ListpackBatch(length).add(value, offset, length));
     }
 
-    /// Inserts a value at the head, using the free space before the listpack if it is large enough.
+    /// Inserts a value as the first element. If there is enough free space in front of the listpack, no other
+    /// element has to move.
     public void prepend(byte[] value, int offset, int length) {
         ListpackBatch element = new ListpackBatch(length).add(value, offset, length);
         int size = sizeAfter(1);
@@ -176,7 +178,8 @@ public final class Listpack extends ListpackReader {
         return noted == UNKNOWN_COUNT ? UNKNOWN_COUNT : noted + change;
     }
 
-    /// Resizes the range at offset `at` from `removed` to `added` bytes, and declares the write for copy-on-write.
+    /// Makes space to replace `removed` bytes at offset `at` with `added` bytes, which the caller then writes.
+    /// Copy-on-write preserves the old bytes for a running snapshot.
     private void change(int at, int removed, int added, int size) {
         int length = length();
         int changed = length - removed + added;

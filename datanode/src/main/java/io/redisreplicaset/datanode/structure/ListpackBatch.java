@@ -6,7 +6,7 @@ import java.util.Arrays;
 public final class ListpackBatch {
     private static final int USUAL_BYTES = 128;
 
-    /// The approximate maximum of heap memory that a reused batch retains.
+    /// A batch's buffer is reused only for contents up to about this size, so that it never keeps much heap allocated.
     private static final int MAX_REUSED_BYTES = 4096;
 
     byte[] bytes;
@@ -17,12 +17,13 @@ public final class ListpackBatch {
         this(USUAL_BYTES);
     }
 
-    /// @param valueBytes the size of the first value, for which space is preallocated
+    /// @param valueBytes the size of the first value that will be added; the buffer is sized to fit it
     ListpackBatch(int valueBytes) {
         bytes = new byte[valueBytes + ListpackEntry.MAX_OVERHEAD];
     }
 
-    /// Clears and returns this batch if the expected contents are small; otherwise returns a new batch.
+    /// Returns an empty batch for contents of the given size. Small contents reuse this batch. Large ones get a new
+    /// one, so that the reused buffer stays small.
     public ListpackBatch reusedFor(long elements, long valueBytes) {
         if (valueBytes + elements * ListpackEntry.MAX_OVERHEAD > MAX_REUSED_BYTES) {
             return new ListpackBatch();
@@ -64,7 +65,8 @@ public final class ListpackBatch {
         return this;
     }
 
-    /// Grows the buffer with some slack, so that an integer added after a large value does not double it.
+    /// Makes space for `more` bytes, plus a little extra. Without the extra, a small element added after a huge one
+    /// would double the buffer.
     private void ensureCapacity(int more) {
         if (bytes.length - length < more) {
             bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more + USUAL_BYTES));

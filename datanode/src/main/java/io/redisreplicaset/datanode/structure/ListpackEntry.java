@@ -8,8 +8,8 @@ import io.redisreplicaset.datanode.text.DecimalText;
 ///
 /// @see <a href="https://github.com/antirez/listpack/blob/master/listpack.md">the listpack specification</a>
 final class ListpackEntry {
-    /// The encoding bytes that start a listpack entry. In the short encodings, the low bits hold part of the value or
-    /// length.
+    /// Marks a listpack entry as a string of up to 63 bytes, with the length in the low bits of the same byte. The
+    /// constants below mark the other entry types.
     static final int SMALL_STRING = 0x80;
 
     static final int SMALL_NUMBER = 0xC0;
@@ -99,8 +99,8 @@ final class ListpackEntry {
         return size;
     }
 
-    /// The size of a backlen in bytes. The thresholds match Redis, which uses an extra byte for the largest value of
-    /// each multi-byte size.
+    /// Returns the size in bytes of the length field that ends a listpack entry (the backlen). The limits are
+    /// deliberately off by one, to match Redis: 16,383 takes three bytes although it would fit in two.
     static int backLengthSize(int length) {
         return length <= 127 ? 1 : length < 16_383 ? 2 : length < 2_097_151 ? 3 : length < 268_435_455 ? 4 : 5;
     }

@@ -23,7 +23,7 @@ public class ListpackReader {
         this(data, reference, 0);
     }
 
-    /// @param gap the listpack's offset within its allocation, from [Listpack#gap]
+    /// @param gap the number of free bytes in front of the listpack, from [Listpack#gap]
     public ListpackReader(DataReader data, int reference, long gap) {
         this.data = data;
         this.start = data.at(reference) + gap;
@@ -116,7 +116,7 @@ public class ListpackReader {
     public int at(int index) {
         int size = headerCount();
         if (size != UNKNOWN_COUNT && index > size / 2) {
-            index -= size; // scanning from the tail is shorter
+            index -= size; // use a negative index, because the element is nearer the tail
             if (index >= 0) {
                 return 0;
             }

@@ -3,15 +3,15 @@ package io.redisreplicaset.datanode.structure;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// The memory layout of a [CountedBTree] node: 512 bytes, or eight CPU cache lines.
+/// The memory layout of a [CountedBTree] node: 512 bytes, or eight CPU cache lines. Numbers are byte offsets.
 ///
 /// ```
-///     0 int entries | 4 next leaf | 8 previous leaf | 16 array of long numbers | array of records
-///     inner nodes add: array of children, array of subtree weights
-///     weighted leaves add: array of weights
+///     0: entry count | 4: next leaf | 8: previous leaf | 16: a sort key per entry | a data reference per entry
+///     inner nodes add: the children, and each subtree's element count
+///     leaves with several elements per entry add: each entry's element count
 /// ```
 ///
-/// An inner node's entry repeats the number and record of the first entry in its subtree.
+/// An inner node stores a copy of each subtree's first entry, as the search key.
 enum NodeLayout {
     LEAF(41, false, false),
     WEIGHTED_LEAF(31, false, true),
@@ -93,7 +93,7 @@ enum NodeLayout {
         return weights == 0 ? 1 : data.getInt(node + weights + (long) index * Integer.BYTES);
     }
 
-    /// The total weight (element count) of the node's entries before the given index.
+    /// Returns the number of elements stored under the first `index` entries of a B+ tree node.
     long weightBefore(DataReader data, long node, int index) {
         if (weights == 0) {
             return index;
@@ -109,7 +109,8 @@ enum NodeLayout {
         return weightBefore(data, node, entries(data, node));
     }
 
-    // Mutators. The caller must have called `willWrite` on the whole node, for copy-on-write.
+    // The methods below modify a tree node. Call `willWrite` on the whole node first, so that a running snapshot keeps
+    // the old contents.
 
     void entry(Memory memory, long node, int index, long number, int record) {
         memory.putLong(node + NUMBERS + (long) index * Long.BYTES, number);

@@ -3,12 +3,12 @@ package io.redisreplicaset.datanode.structure;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// An array of references to some of a hash table's records, such as keys with a TTL, for random sampling. Each record
-/// stores its own slot index.
+/// An array that points to some of a hash table's entries, such as the keys with a TTL, so that they can be sampled at
+/// random. Each entry stores its own array index.
 ///
-/// A removal moves the last record into the vacated slot, except during a snapshot, when updating that record would
-/// cost a copy-on-write for every expired key. Slots left empty are filled later by [#fill]. If nearly all slots are
-/// empty, they are filled even during a snapshot.
+/// A removal normally moves the last entry into the freed slot. During a snapshot, updating that entry would cost a
+/// copy-on-write for every expired key. So the slot stays empty until [#fill] fills it later. Only a nearly empty array
+/// is filled during a snapshot.
 public final class SamplingIndex {
     private static final Extents EXTENTS = new Extents(Integer.BYTES, 4);
     private static final int FIRST = 1 << EXTENTS.firstShift();
@@ -18,15 +18,15 @@ public final class SamplingIndex {
     private static final int REFERENCES = 12;
     private static final int HEADER_SIZE = REFERENCES + EXTENTS.headerBytes();
 
-    /// Below this many slots, `reserve` does nothing: growing the array needs only a small allocation, for which
-    /// every write command has already reserved memory.
+    /// An array with at least this many slots must be grown before a write command runs. A smaller one can grow
+    /// during the command, using the memory that every write reserves.
     private static final int LARGE = 8_000;
 
-    /// The maximum number of empty slots trimmed from the end in one call.
+    /// One call drops at most this many empty slots from the end of the array, which keeps the call short.
     private static final int MAX_TRIMMED_SLOTS = 1024;
 
-    /// If fewer than one in this many slots is in use, random sampling is too slow. Empty slots are then filled
-    /// even during a snapshot, despite the copy-on-write cost.
+    /// During a snapshot, removed keys leave gaps in the array, to avoid copy-on-write. Once fewer than 1 in this
+    /// many slots is used, the gaps are filled anyway, because random sampling gets too slow.
     private static final int MAX_EMPTY = 8;
 
     private final Memory memory;
@@ -51,17 +51,17 @@ public final class SamplingIndex {
         return root;
     }
 
-    /// The number of records in the index.
+    /// The number of keys in the index.
     public int size() {
         return memory.getInt(header + USED);
     }
 
-    /// The number of records in the index, in live or snapshot data.
+    /// Returns the number of keys in the index. `data` can be live memory or a snapshot.
     static int size(DataReader data, int root) {
         return data.getInt(data.at(root) + USED);
     }
 
-    /// The exclusive upper bound of the slots in use.
+    /// All used slots of the array have an index below this. Some slots below it may be empty.
     public int end() {
         return memory.getInt(header + END);
     }
@@ -81,22 +81,24 @@ public final class SamplingIndex {
         return EXTENTS.at(memory, header + REFERENCES, index);
     }
 
-    /// Returns the record in a slot below `end()`, or 0 if the slot is empty.
+    /// Returns the reference to the key at this array index, or 0 if the slot is empty. The index must be below
+    /// `end()`.
     public int at(int index) {
         return memory.getInt(slot(index));
     }
 
-    /// Updates a slot after its record was moved or replaced.
+    /// Points an array slot at a key's new location in memory, after the key was moved or replaced.
     public void replace(int index, int record) {
         long slot = slot(index);
         memory.willWrite(slot, Integer.BYTES);
         memory.putInt(slot, record);
     }
 
-    /// Grows the array in advance if adding `records` would need a large allocation. `add` runs in the middle of a
-    /// write, which has reserved only small allocations.
+    /// Grows a large array before a write command adds keys to it. Growing during the command could fail, because a
+    /// command reserves memory only for small allocations.
     ///
-    /// @param records must be less than the capacity of a large array, since it grows only once
+    /// @param records the number of keys to be added. It must be below the array's capacity, since the array grows
+    ///     only once
     /// @throws io.redisreplicaset.datanode.memory.MemoryRefusedException if out of memory; nothing has changed
     public void reserve(int records) {
         int capacity = capacity();
@@ -106,9 +108,9 @@ public final class SamplingIndex {
         }
     }
 
-    /// Appends a record.
+    /// Appends a key's reference to the array.
     ///
-    /// @return its slot index
+    /// @return its array index
     public int add(int record) {
         int index = end();
         int capacity = capacity();
@@ -121,19 +123,19 @@ public final class SamplingIndex {
         return index;
     }
 
-    /// Removes the record in a slot.
+    /// Removes the key at this array index. The array's last key may be moved there to fill the gap.
     ///
-    /// @return the record moved into the slot, whose stored index the caller must update; 0 for none
+    /// @return the moved key, or 0 if none. Each key stores its own index, so the caller must update it
     public int remove(int index) {
         replace(index, 0);
         set(end(), size() - 1, capacity());
         return fill(index);
     }
 
-    /// Moves the last record into the slot if it is empty. During a snapshot this costs a copy-on-write, so it is done
-    /// only if the array is very sparse.
+    /// Fills an empty slot with the array's last key. During a snapshot this costs a copy-on-write, so it is done
+    /// only if the array is mostly empty.
     ///
-    /// @return the record moved into the slot, whose stored index the caller must update; 0 for none
+    /// @return the moved key, or 0 if none. Each key stores its own index, so the caller must update it
     public int fill(int index) {
         int last = end() - 1;
         for (int i = 0; i < MAX_TRIMMED_SLOTS && last >= 0 && at(last) == 0; i++) {
@@ -153,7 +155,7 @@ public final class SamplingIndex {
         return moved;
     }
 
-    /// Shrinks the array by its last allocation if at most 1/4 of the capacity is in use. Returns the new capacity.
+    /// Frees the array's last chunk of memory if the array is at most 1/4 full. Returns the new capacity.
     private int shrunk(int end) {
         int capacity = capacity();
         if (end > capacity / 4 || capacity <= FIRST) {
@@ -164,12 +166,12 @@ public final class SamplingIndex {
         return first;
     }
 
-    /// Defragments the index's allocations, except its header.
+    /// Defragments the index's array. The header does not move, so references to the index stay valid.
     public void compact() {
         EXTENTS.compact(memory, header + REFERENCES, capacity());
     }
 
-    /// Frees the index, but not its records. It must not be used afterwards.
+    /// Frees the index, which must not be used afterwards. The keys that it points to are not freed.
     public void destroy() {
         for (int capacity = capacity(); capacity > 0; ) {
             capacity = EXTENTS.firstOf(capacity - 1);

@@ -30,7 +30,7 @@ public final class TableIterator {
         return Buckets.records(data, header);
     }
 
-    /// The next record, 0 after the last.
+    /// Returns the reference to the next hash table entry, or 0 after the last one.
     public int next() {
         while (next == count) {
             if (nextBucket == buckets) {

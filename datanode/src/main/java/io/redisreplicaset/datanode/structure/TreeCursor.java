@@ -2,10 +2,10 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// A bidirectional cursor in a [CountedBTree], at an entry or past the last one.
+/// A cursor that moves in both directions through a [CountedBTree]. It is at an entry or past the last one.
 ///
-/// It stays valid when the tree changes. Its own mutators document where they leave it. After other changes it keeps
-/// its numeric position, whichever entry is there now.
+/// It stays usable when other code changes the tree: it keeps its numeric position, which may then hold a different
+/// entry. For changes made through the cursor, see each method.
 public final class TreeCursor {
     private final TreePath path;
     private final Memory memory;
@@ -53,7 +53,7 @@ public final class TreeCursor {
         return path.leaves().record(memory, leaf, index);
     }
 
-    /// The number of elements in the current entry.
+    /// The number of elements in the current tree entry. This is 1 unless the entry is a listpack.
     public int weight() {
         refresh();
         return path.leaves().weight(memory, leaf, index);
@@ -90,14 +90,16 @@ public final class TreeCursor {
 
     // --- changes ---
 
-    /// Points the tree's shared root-to-leaf path at this cursor, if either has moved or the tree has changed.
+    /// Prepares a change at the cursor. Changes use one root-to-leaf path that all cursors of the tree share, so
+    /// recompute that path unless it still leads here.
     private void syncPath() {
         if (changes != path.changes() || leaf != path.leaf() || index != path.index()) {
             path.seek(position);
         }
     }
 
-    /// Inserts an entry before the cursor, which stays on its current entry. The caller must preserve the sort order.
+    /// Inserts an entry before the current one. The cursor keeps pointing at the same entry. The caller must ensure
+    /// that the tree stays sorted.
     public void insertBefore(long number, int record, int weight) {
         syncPath();
         path.insert(number, record, weight);
@@ -110,13 +112,14 @@ public final class TreeCursor {
         path.insert(number, record, weight);
     }
 
-    /// Removes the current entry and moves to the next. The caller takes ownership of the removed record.
+    /// Removes the current entry and moves to the next. The caller must free the data that the entry pointed to.
     public void remove() {
         syncPath();
         path.remove();
     }
 
-    /// Replaces the current entry's number, record and weight. The caller must preserve the sort order.
+    /// Overwrites the current entry's sort key (`number`), data reference (`record`) and element count (`weight`).
+    /// The caller must ensure that the tree stays sorted.
     public void replace(long number, int record, int weight) {
         syncPath();
         path.replace(number, record, weight);

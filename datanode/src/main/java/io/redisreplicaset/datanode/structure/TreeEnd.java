@@ -2,8 +2,10 @@ package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// Fast access to the first or last entry of a list's non-empty [CountedBTree], for pushes. It needs neither a search
-/// nor a [TreePath]. An entry's record is a [Listpack], and its number is that listpack's offset within its allocation.
+/// Gives LPUSH and RPUSH direct access to the first or last [Listpack] of a large list, without a search or a
+/// [TreePath]. The list's [CountedBTree] must not be empty.
+///
+/// A list needs no sort key, so each entry's number holds the size of the free space in front of its listpack.
 public enum TreeEnd {
     FIRST,
     LAST;
@@ -23,8 +25,8 @@ public enum TreeEnd {
                 memory, NodeLayout.WEIGHTED_LEAF.record(memory, node, index), NodeLayout.number(memory, node, index));
     }
 
-    /// Updates the tree after a push to the listpack at this end: increments the counts and stores the listpack's
-    /// location. Invalidates every existing [TreeCursor].
+    /// Updates a list's B+ tree after an element was pushed to its first or last listpack. Increments the element
+    /// counts, and stores the listpack's location, which may have changed. Invalidates every existing [TreeCursor].
     ///
     /// @param before the listpack's reference before the push
     public void afterPush(Memory memory, int root, int before, Listpack listpack) {
@@ -43,8 +45,8 @@ public enum TreeEnd {
     private void updateEntry(Memory memory, NodeLayout layout, long node, int index, int before, Listpack listpack) {
         memory.willWrite(node, NodeLayout.SIZE);
         layout.weight(memory, node, index, layout.weight(memory, node, index) + 1L);
-        // Store the listpack's new location if this entry refers to it. An inner tree node refers only to the first
-        // listpack of each subtree.
+        // The push may have moved the listpack, so update this entry if it points there. An inner node's entry may
+        // point elsewhere, because it always points to its subtree's first listpack.
         if (this == FIRST || layout.record(memory, node, index) == before) {
             layout.entry(memory, node, index, listpack.gap(), listpack.reference());
         }

@@ -3,12 +3,13 @@ package io.redisreplicaset.datanode.structure;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.function.IntUnaryOperator;
 
-/// A path from the root of a [CountedBTree] to one slot in a leaf, and the operations that modify the tree there. A
-/// modification invalidates the path.
+/// A path from the root of a [CountedBTree] to one entry in a leaf, with methods to insert, replace and remove there.
+/// After a change, the path must be looked up again.
 ///
+/// The tree's header, by byte offset:
 /// ```
-///     header:  0 int root node | 4 int height, 0 if the root is a leaf | 8 long total weight
-///              16 int 1 if entries have weights
+///     0: root node (int) | 4: height (int), 0 if the root is a leaf | 8: element count (long)
+///     16: 1 if an entry can hold several elements (int)
 /// ```
 final class TreePath {
     static final int HEADER_SIZE = 24;
@@ -74,15 +75,16 @@ final class TreePath {
         memory.putInt(header + HEIGHT, height);
     }
 
-    // --- finding ---
+    // --- searching the tree ---
 
-    /// Points the path at the position that the predicate selects: at an entry, or past the last entry of a leaf.
+    /// Walks from the root to the leaf position where the target of `order` belongs. That position may be just past
+    /// the leaf's last entry.
     void descend(SeekPredicate order) {
         int height = height();
         long node = memory.at(memory.getInt(header));
         for (int level = 0; level < height; level++) {
-            // Choose the last child whose first entry precedes the target. The target is in that child or directly
-            // after it.
+            // Descend into the last child that starts before the search target. The target is either in that child or
+            // the first entry after it.
             nodes[level] = node;
             indexes[level] = Math.max(0, before(node, NodeLayout.INNER, order) - 1);
             node = memory.at(NodeLayout.INNER.child(memory, node, indexes[level]));
@@ -105,7 +107,7 @@ final class TreePath {
         return low;
     }
 
-    /// The number of elements before the entry that the path points at.
+    /// The number of elements in the tree before the current entry.
     long position() {
         long position = 0;
         for (int level = height(); level >= 0; level--) {
@@ -114,16 +116,18 @@ final class TreePath {
         return position;
     }
 
-    /// Points the path at the entry that holds the element at `position`, or past the last entry.
+    /// Walks from the root to the entry that contains the element with index `position`, or to the end of the tree.
+    /// An entry can be a listpack of several elements.
     ///
-    /// @return the position of that entry's first element
+    /// @return the index of that entry's first element
     long seek(long position) {
         int height = height();
         long left = position;
         long node = memory.at(memory.getInt(header));
         for (int level = 0; level <= height; level++) {
             NodeLayout layout = layout(level);
-            // In an inner tree node, stop at the last child, so that a position past the end still leads to a leaf.
+            // Never skip an inner node's last child. A position beyond the end of the tree must still lead to the last
+            // leaf.
             int last = NodeLayout.entries(memory, node) - (level == height ? 0 : 1);
             int index = 0;
             while (index < last) {
@@ -154,14 +158,14 @@ final class TreePath {
         return leaves.record(memory, leaf(), index());
     }
 
-    /// The number of elements in the entry that the path points at.
+    /// The number of elements in the current tree entry. This is 1 unless the entry is a listpack.
     int weight() {
         return leaves.weight(memory, leaf(), index());
     }
 
     // --- adding ---
 
-    /// Inserts an entry before the one that the path points at.
+    /// Inserts an entry into the B+ tree, before the current one.
     void insert(long number, int record, int weight) {
         int height = height();
         addWeight(height, weight);
@@ -172,7 +176,8 @@ final class TreePath {
         changes++;
     }
 
-    /// Adds `weight` to the element counts of the path's nodes above `level`, and to the tree's total.
+    /// Updates the element counts after the tree node at `level` has gained `weight` elements: in each of its
+    /// ancestors, and in the tree's total.
     private void addWeight(int level, long weight) {
         for (int above = 0; above < level; above++) {
             memory.willWrite(nodes[above], NodeLayout.SIZE);
@@ -205,7 +210,8 @@ final class TreePath {
             put(layout, node, index, number, record, child, weight);
             return;
         }
-        // When appending, split at the end, so that sequential inserts leave nearly full nodes.
+        // A full node is normally split in half. When appending, split off only its last entry, so that sequential
+        // inserts leave nearly full nodes.
         boolean isAtEnd = index == entries && (layout == NodeLayout.INNER || NodeLayout.next(memory, node) == 0);
         int kept = isAtEnd ? entries - 1 : entries / 2;
         int right = createNode(memory);
@@ -267,7 +273,8 @@ final class TreePath {
 
     // --- changing and removing ---
 
-    /// Replaces the current entry's number, record and weight. The caller must preserve the sort order.
+    /// Overwrites the current entry's sort key (`number`), data reference (`record`) and element count (`weight`).
+    /// The caller must ensure that the tree stays sorted.
     void replace(long number, int record, int weight) {
         int height = height();
         long leaf = nodes[height];
@@ -285,7 +292,7 @@ final class TreePath {
         changes++;
     }
 
-    /// Removes the path's entry.
+    /// Removes the current entry from the B+ tree.
     void remove() {
         int height = height();
         addWeight(height, -leaves.weight(memory, nodes[height], indexes[height]));
@@ -318,8 +325,8 @@ final class TreePath {
         }
     }
 
-    /// Merges two sibling nodes, or rebalances them evenly if the result would be too full. Only the root can therefore
-    /// become empty.
+    /// Merges two sibling B+ tree nodes. If the result would be too full, shares their entries evenly instead.
+    /// Either way, no empty node remains below the root.
     ///
     /// @return whether the right node was freed; the caller must then remove it from the parent
     private boolean join(NodeLayout layout, long parent, int index) {
@@ -360,7 +367,7 @@ final class TreePath {
 
     // --- defragmentation ---
 
-    /// Defragments the records of the path's leaf.
+    /// Defragments the data, such as listpacks, that the current B+ tree leaf points to.
     ///
     /// @return the number of elements from the current entry to the end of the leaf
     long compactRecords(IntUnaryOperator move) {
@@ -378,7 +385,7 @@ final class TreePath {
         return passed;
     }
 
-    /// Defragments the tree nodes on the path.
+    /// Defragments the B+ tree nodes from the root down to the current leaf.
     void compact() {
         int height = height();
         for (int level = 0; level <= height; level++) {

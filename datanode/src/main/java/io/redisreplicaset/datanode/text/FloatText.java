@@ -89,7 +89,7 @@ public final class FloatText {
         boolean isNegative = length > 0 && bytes[offset] == '-';
         long digits = 0;
         int count = 0;
-        long divisor = 0; // 0 until the decimal point is seen
+        long divisor = 0; // the divisor stays 0 until the decimal point is read
         for (int at = offset + (isNegative ? 1 : 0); at < offset + length; at++) {
             if (bytes[at] == '.' && divisor == 0) {
                 divisor = 1;

@@ -7,7 +7,8 @@ import java.util.function.LongConsumer;
 /// Matching backtracks only to the most recent `*`, so a hostile pattern costs at most pattern length times text
 /// length.
 public final class GlobPattern {
-    /// Comparing this many bytes takes about as long as looking up one element.
+    /// Comparing this many bytes counts as one unit of work, for detecting a slow match. One unit takes about as
+    /// long as looking up one collection element.
     private static final int BYTES_PER_STEP = 16;
 
     private static final int BYTES_PER_REPORT = 4096;
@@ -18,7 +19,8 @@ public final class GlobPattern {
         return matches(pattern, text, 0, text.length, false);
     }
 
-    /// @param progress receives the work done, in element lookups, and may throw to end a slow match
+    /// @param progress called periodically with the amount of work done, and may throw to abort a slow match. One
+    ///     unit takes about as long as looking up one collection element
     public static boolean matches(byte[] pattern, byte[] text, LongConsumer progress) {
         progress.accept(1 + pattern.length / BYTES_PER_STEP);
         return matches(pattern, text, 0, text.length, false, progress);

@@ -12,8 +12,8 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/// A certificate chain with its private key. It is presented to every peer, whichever CAs the peer accepts. On a
-/// mismatch the JDK's key manager would present none, hiding the cause from the peer's log.
+/// This node's TLS certificate chain and private key. The certificate is sent even if the peer does not list its CA as
+/// trusted. The JDK's key manager would send none in that case, and the peer's log would not show the real cause.
 final class Identity extends X509ExtendedKeyManager {
     private static final String ALIAS = "node";
 
@@ -34,8 +34,8 @@ final class Identity extends X509ExtendedKeyManager {
                     PrivateKeys.read(
                             files.text(keyFile), password, chain.getFirst().getPublicKey()));
         } catch (GeneralSecurityException | RuntimeException refused) {
-            // Runtime exceptions count as an invalid key too: the JDK throws arbitrary ones when it first uses a
-            // corrupt key.
+            // Report a RuntimeException as an invalid key too, because a corrupt key makes the JDK throw all kinds of
+            // them.
             throw files.refusal(keyFile, PlainReason.of(refused));
         }
     }

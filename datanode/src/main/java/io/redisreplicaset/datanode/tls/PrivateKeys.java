@@ -71,7 +71,7 @@ final class PrivateKeys {
         try {
             return signature.verify(signed);
         } catch (SignatureException _) {
-            return false; // thrown if the private and public key differ in length
+            return false; // verify() throws if the private and public key have different sizes
         }
     }
 
@@ -127,8 +127,8 @@ final class PrivateKeys {
         return cipher.doFinal(bytes);
     }
 
-    /// Extracts the public key's first DER element, the algorithm and curve identifier, which PKCS#8 uses unchanged. It
-    /// is shorter than 128 bytes, so its length field is one byte.
+    /// Returns the DER-encoded algorithm and curve identifier of a public key, which is needed to build the private
+    /// key's PKCS#8 form. The identifier is shorter than 128 bytes, so its length field is one byte.
     private static byte[] algorithmOf(PublicKey key) {
         byte[] encoded = key.getEncoded();
         int from = 2 + (encoded[1] < 0 ? encoded[1] & 0x7f : 0);

@@ -14,9 +14,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
-/// TLS for connections to an external replication source. Unlike a replica set member, the source does not prove its
-/// identity at login and receives a password, so its hostname is verified as well as its chain. The node's own
-/// certificate and CAs are not used.
+/// TLS for connections to the external Redis server being imported. This node's own certificate and CAs are not used.
+///
+/// The server's hostname is verified as well as its certificate chain. We send it a password, and unlike our own nodes
+/// it has no other way to prove its identity.
 public final class SourceTls {
     private final SSLContext context;
     private final String serverName;
@@ -33,8 +34,8 @@ public final class SourceTls {
             context = SSLContext.getInstance("TLS");
             context.init(certificate.isEmpty() ? null : identity(certificate, key), trust, null);
         } catch (GeneralSecurityException | RuntimeException refused) {
-            // Runtime exceptions count as invalid input too: the JDK throws arbitrary ones when it first uses a corrupt
-            // key.
+            // Report a RuntimeException as invalid input too, because a corrupt key makes the JDK throw all kinds of
+            // them.
             throw new IllegalArgumentException("tls: " + PlainReason.of(refused), refused);
         }
     }

@@ -23,8 +23,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Validated TLS settings and certificates, ready for connections. Immutable and thread-safe. It never resumes a
-/// session of another context, so a peer that is no longer trusted cannot reconnect with an old ticket.
+/// Validated TLS settings and certificates, ready for connections. Immutable and thread-safe.
+///
+/// Reloading the certificates creates a new context, which resumes no earlier TLS session. A peer that is no longer
+/// trusted therefore cannot reconnect with an old session ticket.
 public final class TlsContext {
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -72,7 +74,7 @@ public final class TlsContext {
 
     static TrustManager[] trustIn(Set<X509Certificate> authorities) {
         if (authorities.isEmpty()) {
-            return new TrustManager[0]; // trusts no CA; null would trust the JDK's public CAs
+            return new TrustManager[0]; // an empty array trusts no CA, whereas null would trust the public CAs
         }
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");

@@ -6,7 +6,7 @@ package io.redisreplicaset.datanode.transport;
 final class BusyPollPolicy {
     static final long NANOS = 20_000;
 
-    /// The maximum backoff, in sleeps between two busy-polls.
+    /// When busy-polling keeps finding no requests, the event loop skips it up to this many times before trying again.
     private static final int MAX_SKIPPED_POLLS = 64;
 
     /// The number of unsuccessful busy-polls tolerated before backoff starts.

@@ -26,8 +26,8 @@ public final class ChannelActions {
         });
     }
 
-    /// Runs a future's callback and passes any exception to the channel pipeline's error handler. Netty would only
-    /// log it.
+    /// Runs a callback of a Netty future. If it throws, the exception goes to the channel's error handler, because
+    /// Netty itself would only log it.
     private static void run(Runnable then, ChannelPipeline pipeline) {
         try {
             then.run();

@@ -5,13 +5,14 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// Admission queue for TLS handshakes. It limits concurrent handshakes, so that a connection storm is served in order
-/// and with little memory. Thread-safe.
+/// Limits the number of concurrent TLS handshakes, so that a flood of connections is served in order and with little
+/// memory. Thread-safe.
 ///
 /// ```
-///   silent --first record--> waiting --free slot--> shaking --peer stops responding--> stalled
+///   silent --sends ClientHello--> waiting --its turn comes--> shaking (hands) --peer stops responding--> stalled
 /// ```
-/// Each queue is bounded. A stalled handshake releases its slot but may still complete.
+/// The number of connections in each state is limited. A stalled handshake lets the next one start, but may still
+/// complete.
 final class HandshakeQueue {
     /// A connection awaiting its handshake. Its methods are called under the queue's lock, on any thread.
     interface PendingHandshake {
@@ -35,8 +36,12 @@ final class HandshakeQueue {
         this.maxStalled = maxStalled;
     }
 
-    /// Adds a new connection. At the limit, evicts the oldest from the larger of two groups: connections that have
-    /// sent nothing, and those waiting for a handshake slot. Idle connections thus cannot lock others out.
+    /// Adds a new connection to the TLS handshake queue. If the queue is full, the oldest connection is evicted
+    /// from whichever group is larger:
+    /// - connections that have sent nothing
+    /// - connections that are waiting to start their handshake
+    ///
+    /// A flood of idle connections therefore cannot lock out real clients.
     synchronized void register(PendingHandshake pending) {
         if (silent.size() + waiting.size() >= maxPending) {
             (silent.size() >= waiting.size() ? silent : waiting)
@@ -61,8 +66,9 @@ final class HandshakeQueue {
         admit();
     }
 
-    /// Gives a stalled handshake's slot to the newest waiting connection. Those that arrived with the stalled one are
-    /// likely to stall too, and a client queued behind thousands of them would time out.
+    /// Starts another TLS handshake because this one's peer has stopped responding. The newest waiting connection
+    /// goes first. Older ones may belong to the same flood and stall too, and a real client would time out behind
+    /// them.
     synchronized void hasStalled(PendingHandshake pending) {
         if (shaking.remove(pending)) {
             stalled.add(pending);

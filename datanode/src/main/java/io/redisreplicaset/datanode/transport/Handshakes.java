@@ -33,7 +33,8 @@ final class Handshakes {
 
     private static final int MAX_ACTIVE = 128;
 
-    /// Limits stalled handshakes. Each can use about 100 KiB of heap if the peer sends maximum-size messages.
+    /// The maximum number of TLS handshakes that stay open although their peer has stopped responding. Each can use
+    /// about 100 KiB of heap.
     private static final int MAX_STALLED = Math.clamp(HEAP_BYTES / (1024 * 1024), 32, 4096);
 
     private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -41,14 +42,16 @@ final class Handshakes {
     private final Supplier<TlsContext> context;
     private final NodeLog log;
 
-    /// Handshake workers for incoming connections. These executors queue at most one task per unfinished handshake.
+    /// The threads that run the cryptography of incoming TLS handshakes. Their queue needs no limit, because each
+    /// handshake adds at most one task at a time.
     private final ThreadPoolExecutor clientWorkers =
             threads("tls", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4));
 
     /// A separate handshake worker, so that the node's outgoing connections do not queue behind clients.
     private final ThreadPoolExecutor linkWorkers = threads("tls-link", 1);
 
-    /// A separate handshake worker for proxy connections, so that they do not delay other outgoing connections.
+    /// The TLS handshake thread for connections that forward clients to the master. It is separate so that they
+    /// cannot delay replication or heartbeat connections.
     private final ThreadPoolExecutor proxyWorkers = threads("tls-proxy", 1);
 
     private final HandshakeQueue queue = new HandshakeQueue(MAX_PENDING, MAX_ACTIVE, MAX_STALLED);
@@ -66,8 +69,10 @@ final class Handshakes {
                 count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory(name, true));
     }
 
-    /// @param autoRead whether auto-read is enabled after the handshake
-    /// @return the handler that measures this node's handshake computation time
+    /// Adds TLS to an incoming connection.
+    ///
+    /// @param autoRead whether Netty's auto-read is enabled after the handshake
+    /// @return the handler that measures how long this node spends on the handshake's cryptography
     TlsInboundThrottle secureAccepted(Channel accepted, boolean autoRead) {
         return secure(accepted, context.get().serverEngine(), clientWorkers, autoRead);
     }
@@ -98,9 +103,9 @@ final class Handshakes {
         return intake;
     }
 
-    /// Passes input to the next handler. If reading is paused, as for a client that waits for a master to be known,
-    /// data can still arrive with the first read or the handshake. It stays buffered, so it counts against the
-    /// memory limit for TLS input.
+    /// Passes input to the next handler. Some input can arrive with the first read or the TLS handshake even though
+    /// reading is paused, for example while no master is known. That input has to wait in memory, so it counts
+    /// against the limit for buffered TLS input.
     void deliver(ChannelHandlerContext ctx, ByteBuf bytes, boolean autoRead) {
         if (autoRead || ctx.channel().config().isAutoRead()) {
             ctx.fireChannelRead(bytes);

@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// Implements `io-threads`: event loops that read and write client sockets, since those system calls dominate the cost
-/// of small requests. Parsing stays on the main thread, because it works in place and its limits depend on the previous
-/// request.
+/// Implements `io-threads`: extra threads that read and write client sockets. Those system calls are the main cost of
+/// small requests.
+///
+/// Requests are still parsed on the main thread. The parser does not copy its input, and its size limits depend on
+/// earlier requests such as AUTH.
 public final class IoThreads {
     private static final long FLUSH_MILLIS = 1000;
 

@@ -131,8 +131,8 @@ public final class MainEventLoop {
         void flush();
     }
 
-    /// Schedules a flush at the end of the event-loop iteration, for output written outside the connection's own
-    /// request processing.
+    /// Schedules a flush of the connection at the end of the event-loop iteration. This is for output that is not
+    /// an immediate reply, such as a Pub/Sub message.
     public void flushLater(Unflushed connection) {
         unflushed.add(connection);
     }
@@ -174,7 +174,8 @@ public final class MainEventLoop {
 
     /// @return whether busy-polling found and processed any event
     private boolean busyPoll() {
-        // With io_uring, write completions are events too, so busy-polling would always appear to succeed.
+        // Never busy-poll with io_uring. It reports completed writes as events, which would be mistaken for new
+        // requests.
         if (kind.defersWrites() || !busyPollPolicy.isWorthTrying()) {
             return false;
         }
@@ -189,8 +190,8 @@ public final class MainEventLoop {
         return true;
     }
 
-    /// Serves other ready connections while a long script runs. This re-enters the event loop, which is allowed
-    /// only after the current iteration's read phase.
+    /// Serves other clients while a long script runs, by running the event loop recursively. It must not be called
+    /// while the outer loop is still reading sockets.
     private void serve() {
         loop.runNow();
         replies.flush();

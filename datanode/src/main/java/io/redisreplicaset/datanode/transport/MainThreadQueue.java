@@ -8,7 +8,8 @@ import java.util.Queue;
 /// The main thread takes one batch per event-loop iteration, so an iteration ends however fast clients send. An I/O
 /// thread blocks while the queue is full, leaving input in the kernel. The main thread never blocks.
 public final class MainThreadQueue {
-    /// The queue's capacity. It also bounds the input that a session can receive after it has paused reading.
+    /// The most client input that the I/O threads can queue for the main thread. So at most this much more arrives
+    /// after reading from a client is paused.
     static final int MAX_BYTES = 256 * 1024;
 
     /// The memory overhead of one queued event.
@@ -31,8 +32,8 @@ public final class MainThreadQueue {
         }
     }
 
-    /// Enqueues even if the queue is full. This is for the thread that answers heartbeats while the main thread is
-    /// busy: it must never block, and queues only a few events per connection.
+    /// Adds an event even if the queue is full. The heartbeat thread uses this, because it must keep answering
+    /// while the main thread is busy. It adds only a few events per connection, so the queue stays bounded.
     public void putWithoutWaiting(Runnable event) {
         if (append(event, 0)) {
             wakeMainThread.run();

@@ -16,10 +16,10 @@ import java.nio.channels.ClosedChannelException;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 
-/// Hands large output to the socket one window at a time, with an event-loop iteration between two windows. Otherwise
-/// a fast reader would keep the loop writing, and TLS would encrypt a whole value into buffers at once.
+/// Writes large output to the socket in 1 MiB chunks, and serves other connections in between. Otherwise one fast
+/// client could occupy the event loop, and TLS would encrypt a whole value into memory at once.
 ///
-/// Queued writes count in the channel's pending bytes, so output buffer limits see them.
+/// Output that is waiting here still counts towards the client's output buffer limit.
 public final class PacedWrites extends ChannelDuplexHandler {
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -32,7 +32,7 @@ public final class PacedWrites extends ChannelDuplexHandler {
         this.queue = new PendingWriteQueue(channel);
     }
 
-    /// Installs this handler next to TLS or the socket, below all framing and proxy handlers.
+    /// Adds this handler to the channel's pipeline, as the last one that output passes before TLS or the socket.
     public static void install(Channel channel) {
         ChannelPipeline pipeline = channel.pipeline();
         if (pipeline.get(PacedWrites.class) != null
@@ -48,7 +48,8 @@ public final class PacedWrites extends ChannelDuplexHandler {
                 pipeline.addAfter(tls.name(), null, new PacedWrites(channel));
             }
         } catch (NoSuchElementException _) {
-            // An I/O thread has just closed the connection, so its writes fail and are released.
+            // An I/O thread has just closed the connection and removed its handlers. No cleanup is needed, because
+            // Netty frees any further output.
         }
     }
 
@@ -70,8 +71,8 @@ public final class PacedWrites extends ChannelDuplexHandler {
     public void flush(ChannelHandlerContext ctx) {
         if (windowBytes >= maxWindowBytes && !awaitsWindow) {
             awaitsWindow = true;
-            // Send the next chunk once this one is written. Use a scheduled task, because Netty would run a plain task
-            // before serving other connections.
+            // Send the next chunk once this one is written. Schedule it with a tiny delay, so that Netty serves other
+            // connections first.
             ChannelFuture _ = ctx.write(Unpooled.EMPTY_BUFFER).addListener(_ -> {
                 var _ = ctx.executor().schedule(() -> nextWindow(ctx), 1, TimeUnit.NANOSECONDS);
             });
@@ -88,10 +89,12 @@ public final class PacedWrites extends ChannelDuplexHandler {
         flush(ctx);
     }
 
-    /// Stops pacing and writes all queued output when the peer half-closes, as a proxy node does while still
-    /// awaiting replies. Once the output of a half-closed epoll channel has drained, Netty closes it at the next
-    /// write that blocks. A direct TLS client is excluded: it is about to be closed, so encrypting its output would
-    /// be wasted.
+    /// Writes all queued output at once when the peer half-closes. A node that forwards a client does this while it
+    /// still expects replies. Writing in chunks would lose some: once a half-closed epoll channel has drained,
+    /// Netty closes it at the next write that blocks.
+    ///
+    /// This is skipped for a directly connected TLS client. It is about to be closed, so encrypting its output
+    /// would be wasted work.
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         ChannelPipeline pipeline = ctx.pipeline();

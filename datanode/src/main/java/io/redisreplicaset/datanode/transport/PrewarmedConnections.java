@@ -13,14 +13,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// TLS connections to the next master, opened before a switchover pauses writes, since handshakes would otherwise
-/// dominate the pause. No request is sent on one until it is taken. If none is ready, the caller opens its own. Main
-/// thread only.
+/// A pool of TLS connections to the future master, opened just before a switchover. Otherwise TLS handshakes would take
+/// most of the time during which writes are paused.
+///
+/// Pooled connections send no requests. If none is ready, the caller opens its own. Main thread only.
 public final class PrewarmedConnections {
     /// Limits prewarmed connections, which use the target node's `maxclients` slots and CPU.
     private static final int MAX = 16;
 
-    /// Unused connections are closed after this time, which outlasts any switchover.
+    /// A connection that was opened ahead of a switchover is closed if it is still unused after this time. No
+    /// switchover takes that long.
     private static final long LIFE_SECONDS = 10;
 
     private final MainEventLoop mainLoop;
@@ -30,8 +32,8 @@ public final class PrewarmedConnections {
         this.mainLoop = mainLoop;
     }
 
-    /// Opens connections to the address until there are `count` (within the limit), and closes those to other
-    /// addresses.
+    /// Fills the pool with `count` connections to this address, up to the pool's maximum size. Closes pooled
+    /// connections to any other address.
     public void keep(String host, int port, int count) {
         List.copyOf(spares).stream().filter(spare -> !spare.leadsTo(host, port)).forEach(Spare::discard);
         for (int lacking = Math.min(count, MAX) - spares.size(); lacking > 0; lacking--) {

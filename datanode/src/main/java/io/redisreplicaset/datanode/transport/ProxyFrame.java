@@ -11,9 +11,11 @@ import io.netty.channel.ChannelPromise;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.util.function.BiConsumer;
 
-/// The frames that a master sends to a node that proxies a client with `REPLICASET CARRY`: a type letter, a 4-byte
-/// length, and the payload. Framing lets the master return the session to the proxy, in a way that client data cannot
-/// imitate.
+/// The messages that the master sends to a node that forwards a client to it (`REPLICASET CARRY`). Each has a type
+/// letter, a 4-byte length and a payload.
+///
+/// Most carry replies. A master that steps down also sends back the client's state and unexecuted requests. The framing
+/// ensures that reply data is never mistaken for those.
 ///
 /// ```
 ///   REPLIES*  [ STATE  REQUESTS*  END ]
@@ -21,13 +23,13 @@ import java.util.function.BiConsumer;
 public enum ProxyFrame {
     /// Replies to forward to the client.
     REPLIES('R'),
-    /// The serialized session of a client that the master has stopped serving, as in a switchover. The proxy
-    /// responds by half-closing its connection to that master.
+    /// A client's connection state. A master that steps down sends it to the node that forwards this client. That
+    /// node then stops sending requests and half-closes the connection.
     STATE('S'),
-    /// Client requests that the master has not executed.
+    /// Client requests that the old master did not execute. They are sent back, so that the new master can run them.
     REQUESTS('Q'),
-    /// Marks that the master has returned the client's session and all its unexecuted requests to the proxy. Has no
-    /// payload.
+    /// The old master's last message to the node that forwards a client: the client's state and all unexecuted
+    /// requests have been sent back. It has no payload.
     END('E');
 
     private static final int HEAD_BYTES = 5;
@@ -43,7 +45,8 @@ public enum ProxyFrame {
         return Unpooled.buffer(HEAD_BYTES).writeByte(letter).writeInt(length);
     }
 
-    /// Builds a complete frame, which a [Writer] passes through unchanged.
+    /// Builds a frame of this type with `bytes` as its payload. A [Writer] sends it as it is, without adding
+    /// another header.
     public ByteBufHolder of(ByteBuf bytes) {
         return new DefaultByteBufHolder(Unpooled.wrappedBuffer(head(bytes.readableBytes()), bytes));
     }
@@ -64,7 +67,8 @@ public enum ProxyFrame {
         throw new RespProtocolException("frame: wanted one of R, S, Q and E, got byte " + letter);
     }
 
-    /// The master's side: wraps all session output in [#REPLIES] frames.
+    /// Runs on the master, for a client that another node forwards to it. Adds a [#REPLIES] frame header to all
+    /// output for that client.
     public static final class Writer extends ChannelOutboundHandlerAdapter {
         @Override
         public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
@@ -75,7 +79,8 @@ public enum ProxyFrame {
         }
     }
 
-    /// The proxy's side: decodes frames. It buffers only the header, and delivers payload bytes as they arrive.
+    /// Decodes the master's frames on the node that forwards a client to it. Payload bytes are passed on as they
+    /// arrive, so only the header is buffered.
     public static final class Reader {
         private final ByteBuf head =
                 Unpooled.wrappedBuffer(new byte[HEAD_BYTES]).clear();

@@ -1,14 +1,15 @@
 package io.redisreplicaset.datanode.transport;
 
-/// Caches one query buffer array from the last large request, for reuse by any client. Unlike a new array, it is in the
-/// CPU cache and creates no garbage. Main thread only.
+/// Keeps the query buffer of the last large request, so that any client can reuse it. This saves an allocation and GC
+/// work, and the array is already in the CPU cache. Main thread only.
 public final class QueryBufferPool {
     static final int MIN_BYTES = 16 * 1024;
 
-    /// The largest array that is cached. It does not count against the query buffer budget.
+    /// The largest query buffer that is kept for reuse. While unused, it does not count against the memory limit
+    /// for query buffers.
     static final int MAX_BYTES = 1024 * 1024;
 
-    /// A reused array may exceed the requested size by at most 1/8.
+    /// The cached array is reused only if it is at most 1/8 larger than the requested size.
     private static final int SURPLUS_PART = 8;
 
     private static final byte[] NONE = new byte[0];
@@ -25,7 +26,9 @@ public final class QueryBufferPool {
         return taken;
     }
 
-    /// @param unused an array that is no longer referenced
+    /// Offers an array to the pool for reuse.
+    ///
+    /// @param unused an array that the caller no longer uses
     public void give(byte[] unused) {
         if (unused.length >= MIN_BYTES && unused.length <= MAX_BYTES) {
             spare = unused;

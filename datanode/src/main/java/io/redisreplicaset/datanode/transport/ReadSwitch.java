@@ -10,7 +10,8 @@ public final class ReadSwitch {
     private final Set<StopReason> reasons = EnumSet.noneOf(StopReason.class);
     private boolean hasEnded;
 
-    /// Removes the reason for pausing reads if `isOn`, and adds it otherwise.
+    /// Pauses (`isOn` false) or resumes reading for the reason `why`. Reading resumes only when no other reason to
+    /// pause remains.
     public void setReading(Channel channel, boolean isOn, StopReason why) {
         boolean hasChanged = isOn ? reasons.remove(why) : reasons.add(why);
         if (hasChanged && !hasEnded) {
@@ -22,7 +23,7 @@ public final class ReadSwitch {
         return reasons.contains(why);
     }
 
-    /// Records the peer's half-close, after which a read would fail.
+    /// Notes that the peer has closed its sending side. Reading is never resumed after that, because it would fail.
     public void end() {
         hasEnded = true;
     }

@@ -3,14 +3,15 @@ package io.redisreplicaset.datanode.transport;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Flushes the small replies of an event-loop iteration together, after its requests have run. A client process with
-/// many connections is then woken only once. On a VM, separate wakeups cost 1/8 of the main thread's time under
-/// pipelining.
+/// Delays small replies until all requests of the event-loop iteration have run, then flushes them together. A client
+/// process with many connections is then woken only once. On a VM with pipelining, separate wakeups would cost 1/8 of
+/// the main thread's time.
 public final class ReplyBatch {
-    /// Larger output is flushed immediately, while it is still in the CPU cache.
+    /// A connection with more output than this is flushed immediately instead of in a batch, while the output is
+    /// still in the CPU cache.
     static final int MAX_BYTES = 16 * 1024;
 
-    /// The batch is flushed at this many connections, which bounds the added latency.
+    /// Delayed replies are flushed as soon as this many connections have some, so that no reply waits long.
     static final int MAX_CONNECTIONS = 64;
 
     private final List<MainEventLoop.Unflushed> waiting = new ArrayList<>();

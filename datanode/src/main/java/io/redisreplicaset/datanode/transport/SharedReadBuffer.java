@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If a handler retains the buffer, the next read allocates a new one.
 public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
-    /// The maximum reads per connection and event-loop iteration, when [#readOn] requests more than one.
+    /// The most socket reads for one connection in one event-loop iteration. [#readOn] asks for extra reads while a
+    /// large request is incomplete.
     private static final int MAX_READS = 16;
 
     private final int bytes;
@@ -23,8 +24,8 @@ public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocat
         this.bytes = bytes;
     }
 
-    /// Asks Netty to read the same connection again, because the last read completed no request. Finishing one
-    /// large request at a time avoids holding a partial one on the heap for every connection.
+    /// Asks Netty to read from the same connection again, because its request is still incomplete. Finishing one
+    /// large request at a time uses less heap than buffering part of one for every connection.
     public void readOn() {
         readsOn = true;
     }
@@ -57,8 +58,8 @@ public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocat
 
             @Override
             public ByteBuf allocate(ByteBufAllocator allocator) {
-                // Allocate a private buffer on the standby thread. A channel that moves there keeps this allocator, but
-                // the shared buffer belongs to its original event loop.
+                // The connection may have moved to the standby thread, which answers heartbeats. That thread needs its
+                // own buffer, because the original event loop still uses the shared one.
                 return StandbyThread.isCurrentThread()
                         ? allocator.directBuffer(StandbyThread.READ_BYTES, StandbyThread.READ_BYTES)
                         : next(allocator);

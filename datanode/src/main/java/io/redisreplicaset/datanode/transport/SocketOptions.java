@@ -29,9 +29,9 @@ public final class SocketOptions {
         tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.getLong(Directives.TCP_KEEPALIVE_SECONDS)));
     }
 
-    /// Sets a short TCP keepalive on a connection that proxies a client to the master. A blocked or subscribed
-    /// client sends nothing, and its own keepalive reaches only this node, so only these probes detect that the
-    /// master's machine is gone or has rebooted.
+    /// Sets a short TCP keepalive on a connection that forwards a client to the master. A blocked or subscribed
+    /// client sends nothing, and its own keepalive only checks this node. It would otherwise never notice that the
+    /// master's machine has died or rebooted.
     public static void tuneRelay(Channel channel) {
         tune(channel, RELAY_KEEPALIVE_SECONDS);
     }

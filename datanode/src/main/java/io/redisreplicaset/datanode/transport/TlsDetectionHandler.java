@@ -14,17 +14,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Detects whether a new connection uses TLS, and hides it from its session until the handshake is done. Then this
-/// handler removes itself.
+/// Detects from the first byte whether a new connection uses TLS. A TLS handshake starts with a control character,
+/// which no RESP request does. Later handlers see the connection only after the handshake, and this handler then
+/// removes itself.
 ///
 /// ```
-///   SILENT --the first byte begins a handshake--> GREETING --a whole record--> WAITING --admitted--> SHAKING
-///      |                                              '---------------------------'---------------------|
-///      |                                                              closed <--failed, or too slow-----|
-///      |                                                         the session <--done--------------------'
-///      '--another byte, or timeout--> handled according to `plain`
+///   SILENT --first byte is TLS--> GREETING --whole TLS record--> WAITING --its turn--> SHAKING --done--> served
+///      |                             '------------------------------'---------------------'--error, timeout--> closed
+///      '--another byte, or timeout--> plaintext: served or rejected, as `plain` says
 /// ```
-/// The first handshake byte is a control character, which starts no RESP request.
 public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements HandshakeQueue.PendingHandshake {
     private static final byte HANDSHAKE_RECORD = 22;
 
@@ -33,15 +31,16 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
 
     private static final int MAX_RECORD_BYTES = 16_384;
 
-    /// How long a handshake may wait for its peer before it loses its slot among the concurrent handshakes.
+    /// A TLS handshake counts as stalled after waiting this long for its peer. It then stops counting against the
+    /// limit on concurrent handshakes.
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// How to handle a plaintext connection.
     public enum Plain {
         SERVED,
-        /// Closed after an error reply that gives the reason.
+        /// A plaintext client gets an error that says TLS is required, and is disconnected.
         REFUSED,
-        /// Closed without a reply, as on Redis's `tls-port`.
+        /// A plaintext client is disconnected without a reply, as on Redis's `tls-port`.
         CLOSED
     }
 
@@ -129,8 +128,8 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
         }
     }
 
-    /// Whether the first TLS record is incomplete. An oversized record is not awaited, because TLS rejects it by its
-    /// header.
+    /// Whether to wait for more bytes of the first TLS record. Returns false if its header declares an illegal
+    /// size, because TLS can reject it right away.
     private boolean lacksRestOfRecord() {
         if (hello.readableBytes() < HEADER_BYTES) {
             return true;
@@ -153,7 +152,8 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
         });
     }
 
-    /// Detects a peer that stalls the handshake. This node's own computation time does not count.
+    /// Marks the TLS handshake as stalled if the peer takes too long to respond. Time that this node spends on its
+    /// own cryptography is not held against the peer.
     private void watchPeer(ChannelHandlerContext ctx, TlsInboundThrottle intake, long begunNanos) {
         long leftNanos = STALL_NANOS - (System.nanoTime() - begunNanos - intake.computingNanos());
         if (leftNanos <= 0) {
@@ -177,7 +177,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
         ctx.executor().execute(() -> {
             if (state == State.SILENT && plain == Plain.SERVED) {
-                enter(ctx); // serve it as plaintext: probably an idle pooled connection
+                enter(ctx); // nothing received yet: assume an idle plaintext client
             } else if (state != State.OVER) {
                 reject(ctx, why);
             }
@@ -231,8 +231,8 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter impl
         }
     }
 
-    /// Swallows the close event. The client session is activated only after TLS detection, so it does not know this
-    /// connection.
+    /// Does not pass the close event on. The connection closed during TLS setup, so later handlers were never told
+    /// that it had opened.
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {}
 

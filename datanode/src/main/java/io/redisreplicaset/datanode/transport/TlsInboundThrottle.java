@@ -13,18 +13,20 @@ import java.util.concurrent.ThreadPoolExecutor;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Sits between the socket and Netty's TLS handler, and pauses reading while a handshake task runs on another thread,
-/// since that handler would buffer without limit. EOF and close events are deferred too: the task holds the SSLEngine's
-/// lock, and the event loop must not block on it.
+/// Sits between the socket and Netty's TLS handler, and limits the memory that a peer can make it use.
 ///
-/// Also limits the unsent records that TLS generates itself, such as replies to `KeyUpdate`, which no session accounts
-/// for. A record counts as such if no session output is outstanding.
+/// While a worker thread computes a handshake step, reading is paused, because Netty would buffer input without limit.
+/// EOF and close events wait too, because they would block the event loop on the SSLEngine lock that the worker holds.
+///
+/// It also limits unsent messages of TLS itself, such as replies to `KeyUpdate`, which client output limits do not
+/// cover. Anything written while no application output is pending counts as such a message.
 public final class TlsInboundThrottle extends ChannelDuplexHandler {
-    /// Limits unsent TLS protocol records, at several times the number that a handshake needs.
+    /// The connection is closed if more than this many TLS control messages are queued because the peer is not
+    /// reading. A handshake needs far fewer.
     private static final int MAX_OWN_RECORDS = 64;
 
-    /// The assumed payload of a TLS record, for estimating how many records a write produces. Deliberately low, so
-    /// that application data never counts against the limit on unsent protocol records.
+    /// Used to estimate how many TLS records a write produces. Records beyond the estimate are taken for TLS
+    /// control messages, which are limited. The value is low so that the estimate is never too small.
     private static final int BYTES_PER_RECORD = 4096;
 
     private final ThreadPoolExecutor threads;
@@ -38,7 +40,7 @@ public final class TlsInboundThrottle extends ChannelDuplexHandler {
     private long computingSinceNanos;
     private long computedNanos;
 
-    /// An upper bound on the TLS records still to be produced from the session's output.
+    /// The most TLS records that encrypting the pending application output can produce.
     private long sessionRecords;
 
     private boolean isSessionFlushing;
@@ -61,8 +63,8 @@ public final class TlsInboundThrottle extends ChannelDuplexHandler {
         }
         Runnable task = () -> {
             step.run();
-            // Report completion on the event loop. This runs after SslHandler's own continuation, which `step` has just
-            // queued there.
+            // Tell the event loop that this TLS handshake step is done. `step` has already queued Netty's own follow-up
+            // task there, so that one runs first.
             ctx.executor().execute(() -> computed(ctx));
         };
         lastStep = task;
@@ -114,15 +116,16 @@ public final class TlsInboundThrottle extends ChannelDuplexHandler {
     @Override
     public void flush(ChannelHandlerContext ctx) {
         if (isSessionFlushing && !isComputing()) {
-            // The flush has encrypted all application output, so further records come from the TLS protocol itself.
+            // All application output is now encrypted. Any further TLS record must be a control message, such as a
+            // reply to `KeyUpdate`.
             sessionRecords = 0;
         }
         isSessionFlushing = false;
         ctx.flush();
     }
 
-    /// Closes the connection if a record cannot be written. No other handler sees that failure, and the peer could not
-    /// decrypt later records.
+    /// Writes a TLS record, and closes the connection if that fails. The peer could not decrypt anything after a
+    /// missing record, and no other handler would notice the failure.
     @Override
     public void write(ChannelHandlerContext ctx, Object record, ChannelPromise promise) {
         ChannelPromise sent = promise.unvoid().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);

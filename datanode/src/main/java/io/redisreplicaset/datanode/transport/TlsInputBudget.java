@@ -3,14 +3,15 @@ package io.redisreplicaset.datanode.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 
-/// The heap budget, shared by all clients, for TLS input that cannot be decrypted yet. A partial record is copied, so
-/// that it does not pin the event loop's whole read buffer. Thread-safe.
+/// Limits the heap that all clients together use for TLS input that cannot be decrypted yet, such as an incomplete TLS
+/// record. That input is copied, so that a few bytes do not keep a large read buffer allocated. Thread-safe.
 final class TlsInputBudget {
-    /// Input up to this size is always accepted, so that heartbeats and small requests work even when the budget is
-    /// exhausted.
+    /// A connection may always buffer this much TLS input, even when the shared memory limit is reached. Heartbeats
+    /// and small requests thus keep working.
     private static final int SMALL_BYTES = 4096;
 
-    /// A dedicated allocator, whose metric tracks the bytes in use.
+    /// Buffered TLS input has its own allocator, so that the allocator's statistics show how much memory this input
+    /// uses.
     private final UnpooledByteBufAllocator heap = new UnpooledByteBufAllocator(false);
 
     private final long maxBytes;

@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which connections use TLS. Before [#begin] none does, and no TLS class is loaded.
+/// Decides which connections use TLS. TLS is off until [#begin] is called, so a node without TLS never loads its
+/// classes.
 public final class TlsPolicy {
     private final Settings settings;
     private final NodeLog log;
@@ -41,7 +42,8 @@ public final class TlsPolicy {
         return Objects.requireNonNull(handshakes, "TLS is required but not initialized");
     }
 
-    /// Adds TLS to an outgoing channel before it connects, if `replicaset-tls` or the given directive requires it.
+    /// Adds TLS to an outgoing connection if `replicaset-tls` requires it, or if the setting `asks` (such as
+    /// `tls-replication`) is on. Call it before connecting.
     public Channel secureOutgoing(Channel link, Directive<Boolean> asks) {
         if (isOnLinks(asks)) {
             handshakes().secureLink(link);

@@ -26,8 +26,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a TLS connection behave like a plain one for later handlers: it becomes connected and active after the
-/// handshake, it closes promptly, and bad input from the peer never counts as an internal error.
+/// Lets later Netty handlers treat a TLS connection like a plain one. They see it as connected only after the
+/// handshake, and closing it is quick. Invalid TLS data closes the connection and is not reported as an internal error.
 public final class TlsSessionHandler extends ChannelDuplexHandler {
     /// Records whether a TLS client presented a certificate. Absent on plaintext connections.
     public static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY =
@@ -41,7 +41,7 @@ public final class TlsSessionHandler extends ChannelDuplexHandler {
     private final SSLEngine engine;
     private final boolean autoRead;
 
-    /// The connect promise of an outgoing connection, completed after the handshake.
+    /// The Netty future of an outgoing `connect` call. It completes only after the TLS handshake.
     private @Nullable ChannelPromise connecting;
 
     private boolean isOpen;
@@ -55,7 +55,8 @@ public final class TlsSessionHandler extends ChannelDuplexHandler {
         this.autoRead = autoRead;
     }
 
-    /// Disables auto-read, because the TLS handler requests each read during the handshake.
+    /// Turns Netty's automatic reading off during the TLS handshake. The TLS handler asks for more input whenever
+    /// it needs some.
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         ctx.channel().config().setAutoRead(false);
@@ -107,8 +108,8 @@ public final class TlsSessionHandler extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         open(ctx);
-        // Drop input once closing has begun. An earlier TLS record may have been discarded, and the session must not
-        // parse a stream with a gap.
+        // Ignore input once the connection is closing. Some earlier input may already have been dropped, so the rest
+        // could be misparsed as different commands.
         if (isOpen && !isClosing) {
             handshakes.deliver(ctx, (ByteBuf) message, autoRead);
         } else {
@@ -171,14 +172,15 @@ public final class TlsSessionHandler extends ChannelDuplexHandler {
             handshakes.failed(ctx.channel(), PlainReason.of(reported).replaceFirst("^TLS: ", ""));
         }
         if (connecting != null && !isOpen) {
-            // Fail the promise in a later task: its listener closes the socket, and the TLS alert must be sent first.
+            // Report the failed connect in a later task. The caller reacts by closing the socket, and the TLS alert
+            // must be sent before that.
             ChannelPromise waiting = connecting;
             ctx.executor().execute(() -> waiting.tryFailure(reported));
         }
     }
 
-    /// Sends close_notify only if no output is queued. Otherwise closes immediately, which discards and frees that
-    /// output.
+    /// Closes the connection, normally with a TLS close_notify message. If output is still queued, the socket is
+    /// closed immediately instead, and that output is discarded.
     @Override
     public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
         if (isClosing) {

@@ -45,8 +45,8 @@ public enum TransportKind {
         return kind;
     }
 
-    /// Whether a flush only queues the write in the io_uring, to be submitted with the loop's next read. Its completion
-    /// is a separate event.
+    /// Whether writes are asynchronous, as with io_uring. A flush then only queues the write until the event loop
+    /// next polls, and its completion arrives as a separate event.
     public boolean defersWrites() {
         return this == IO_URING;
     }

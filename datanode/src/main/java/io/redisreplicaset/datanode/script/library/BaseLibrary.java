@@ -184,7 +184,7 @@ final class BaseLibrary {
         if (base < 2 || base > 36) {
             throw call.badArgument(2, "base out of range");
         }
-        call.meter().charge(3L * text.length()); // three copies: decoded, stripped and lower-cased
+        call.meter().charge(3L * text.length()); // the next line copies the text three times
         Double number = digits(text.beforeNul().strip().toLowerCase(Locale.ROOT), (int) base);
         return Call.results(number == null ? LuaNil.NIL : LuaNumber.of(number));
     }

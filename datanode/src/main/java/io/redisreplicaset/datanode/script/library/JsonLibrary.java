@@ -15,7 +15,7 @@ final class JsonLibrary {
     private static final List<String> OFF_ON = List.of("off", "on");
     private static final List<String> OFF_ON_NULL = List.of("off", "on", "null");
 
-    /// Values of `encode_invalid_numbers`, which controls how NaN and infinity are encoded.
+    /// The value of cjson's `encode_invalid_numbers` setting with which encoding NaN or infinity is an error.
     static final int REFUSED = 0;
     static final int AS_NULL = 2;
 

@@ -60,7 +60,8 @@ final class MathLibrary {
         library.add(name, call -> Call.result(function.applyAsDouble(call.number(1))));
     }
 
-    /// Checks the second argument first, as compiled C Lua does, to raise the same error if both are invalid.
+    /// Calls a math function with two arguments. The second is validated first, as in C Lua, so the error message
+    /// is the same when both are invalid.
     private static LuaValue[] of(Call call, DoubleBinaryOperator function) {
         double second = call.number(2);
         return Call.result(function.applyAsDouble(call.number(1), second));

@@ -122,8 +122,10 @@ final class Ast {
             int line,
             int endLine) {}
 
-    /// @param variable a local of the enclosing function, or null if it is an upvalue there too
-    /// @param upvalue the enclosing function's upvalue index, if `variable` is null
+    /// An outer variable that a nested Lua function uses.
+    ///
+    /// @param variable the variable, if the directly enclosing function declares it; otherwise null
+    /// @param upvalue if `variable` is null, its index among the enclosing function's own captured variables
     record Capture(LuaString name, @Nullable LocalVariable variable, int upvalue) {}
 
     /// A block-scoped local variable.

@@ -17,7 +17,8 @@ public final class Call {
         this.arguments = arguments;
     }
 
-    /// Returns a copy with `nil` appended, for libraries that report a missing argument as nil rather than "no value".
+    /// Returns a copy of this call with an extra `nil` argument. The error for a missing argument then says "got
+    /// nil" instead of "got no value", as some Lua libraries do.
     public Call withNil() {
         LuaValue[] more = Arrays.copyOf(arguments, arguments.length + 1);
         more[arguments.length] = LuaNil.NIL;

@@ -27,8 +27,8 @@ final class CallCompiler {
                 || (expression instanceof Suffixed value && value.last() instanceof Invocation);
     }
 
-    /// Names the value after the first `count` index or call steps of an expression like `a.b(c).d`, for runtime
-    /// error messages. Returns null if it has no name.
+    /// Returns the name that error messages use for a prefix of an expression, or null if it has none. For `a.b.c`
+    /// with `count` 1, this is "field 'b'".
     static @Nullable Subject subject(Suffixed value, int count) {
         if (count == 0) {
             return ExpressionCompiler.subject(value.first());
@@ -51,8 +51,8 @@ final class CallCompiler {
         return target;
     }
 
-    /// Compiles the first `count` index or call steps of an expression like `a.b(c).d`. Returns the operand for `a`
-    /// if `count` is 0, and otherwise the newly reserved register that holds the result.
+    /// Compiles the first `count` index or call steps of an expression. For `a.b(c).d` with `count` 2, this is
+    /// `a.b(c)`. Returns a newly reserved register with the result, or the operand for `a` if `count` is 0.
     private int prefix(Suffixed value, int count) {
         int target = out.free();
         int operand = expressions.operand(value.first());
@@ -83,9 +83,10 @@ final class CallCompiler {
         return method == null ? subject(value, position) : new Subject("method", method.latin());
     }
 
-    /// Loads the function into `target` and, for a method call, `self` into the next register.
+    /// Emits the code that loads the called Lua function into register `target`. For `obj:method()`, it also loads
+    /// `obj` into the next register, as the first argument.
     ///
-    /// @return the number of arguments already loaded
+    /// @return the number of arguments loaded: 1 for a method call, otherwise 0
     private int prepare(Suffixed value, int position, Invocation call, int function, int target) {
         LuaString method = call.method();
         out.free(target);
@@ -100,7 +101,8 @@ final class CallCompiler {
         return 1;
     }
 
-    /// Compiles a call that leaves its results in the first free registers, without reserving them.
+    /// Compiles a Lua function call. Its results go to the first free VM registers, which the caller must reserve
+    /// if it needs them.
     void call(Suffixed value, int results) {
         int target = out.free();
         int last = value.suffixes().size() - 1;
@@ -125,7 +127,8 @@ final class CallCompiler {
 
     // ------------------------------------------------------------------ lists of values
 
-    /// Compiles a call or `...` so that all its values, however many, pass to the next instruction.
+    /// Compiles a Lua function call or `...` and keeps all its values for the next instruction, as for `g()` in
+    /// `f(g())`.
     void open(Expression expression) {
         if (expression instanceof Suffixed value) {
             call(value, Op.OPEN);
@@ -190,9 +193,10 @@ final class CallCompiler {
         store(target, targetOperands, expressions.operand(value), line);
     }
 
-    /// Compiles the table and key of an indexed assignment target into operands.
+    /// Compiles `t` and `k` of the Lua assignment `t[k] = v`, and returns their operands.
     ///
-    /// @param isKept whether to copy local variables, so that assigning to them does not change the operands
+    /// @param isKept whether to copy local variables first, because the same statement may change them, as in
+    ///     `t[k], k = 1, 2`
     int[] targetOperands(Suffixed element, boolean isKept) {
         int last = element.suffixes().size() - 1;
         int table = kept(prefix(element, last), isKept && last == 0);

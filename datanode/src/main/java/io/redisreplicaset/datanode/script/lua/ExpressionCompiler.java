@@ -139,10 +139,10 @@ final class ExpressionCompiler {
         }
     }
 
-    /// Compiles the first `count` binary operators of an expression like `a + b - c`.
+    /// Compiles the first `count` operations of an expression. For `a + b - c` with `count` 1, this is `a + b`.
     ///
     /// @param scratch a register for intermediate results
-    /// @return `scratch`, or the first operand if `count` is 0
+    /// @return where the result is: `scratch`, or the first operand if `count` is 0
     private int chained(Chain chain, int count, int scratch) {
         int value = operand(chain.first());
         int mark = out.free();
@@ -233,7 +233,7 @@ final class ExpressionCompiler {
 
     // ------------------------------------------------------------------ tables
 
-    @SuppressWarnings("ReferenceEquality") // identifies the last field; an equal one must not match
+    @SuppressWarnings("ReferenceEquality") // the last field is found with ==, since fields can be equal
     private void table(Ast.TableFields table, int target) {
         List<Ast.Field> fields = table.fields();
         boolean isOpen = !fields.isEmpty()

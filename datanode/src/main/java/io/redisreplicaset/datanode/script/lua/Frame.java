@@ -52,7 +52,8 @@ abstract sealed class Frame {
         /// The program counter: the address of the current instruction.
         int at;
 
-        /// The values of a call or `...` whose count is unknown at compile time.
+        /// Passes a variable number of values to the next instruction, such as the results of `g()` in
+        /// `f(g())`, or `...`.
         LuaValue[] open = NO_VALUES;
 
         private @Nullable Upvalue captured;
@@ -79,7 +80,8 @@ abstract sealed class Frame {
             return prototype.line(at);
         }
 
-        /// Returns the open upvalue for a register, creating it if necessary.
+        /// Returns the upvalue through which Lua closures share the local variable in this register. Creates it
+        /// on first use.
         Upvalue capture(int register) {
             for (Upvalue some = captured; some != null; some = some.next) {
                 if (some.index() == register) {
@@ -126,7 +128,8 @@ abstract sealed class Frame {
             }
         }
 
-        /// Copies `count` registers. With `withOpen`, appends all results of the preceding function call or `...`.
+        /// Returns the values of `count` VM registers, starting at `from`. If `withOpen` is true, they are
+        /// followed by all values of the preceding Lua call or `...`.
         LuaValue[] values(int from, int count, boolean withOpen) {
             if (!withOpen) {
                 return count == 0 ? NO_VALUES : Arrays.copyOfRange(registers, from, from + count);

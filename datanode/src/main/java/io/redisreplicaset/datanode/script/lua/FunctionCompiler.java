@@ -155,7 +155,7 @@ final class FunctionCompiler {
 
     // ------------------------------------------------------------------ conditions and loops
 
-    @SuppressWarnings("ReferenceEquality") // identifies the last branch; an equal one must not match
+    @SuppressWarnings("ReferenceEquality") // the last branch is found with ==, since branches can be equal
     private void condition(Ast.If statement) {
         List<Integer> ends = new ArrayList<>();
         Block otherwise = statement.otherwise();

@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /// The interpreter loop, which executes a Lua function's instructions.
 final class Interpreter {
-    /// Copying this many Lua values counts as one step towards the next check for a script timeout or kill.
+    /// Copying this many Lua values counts as one unit of work. Work is counted to decide when to check for a
+    /// script timeout or SCRIPT KILL.
     private static final int FEW_VALUES = 64;
 
     private final LuaVm machine;
@@ -151,8 +152,8 @@ final class Interpreter {
         }
     }
 
-    /// Collects the values for a Lua call, return or table constructor. A variable-length list can be huge, so
-    /// copying it counts towards the script's memory limit and timeout checks.
+    /// Collects the values for a Lua call, return or table constructor. A list such as `...` can be huge, so the
+    /// copy counts against the script's memory limit and brings the next timeout check closer.
     private LuaValue[] values(Running frame, int from, int count, boolean withOpen) {
         if (withOpen && frame.open.length > FEW_VALUES) {
             machine.meter().charge((long) frame.open.length * Integer.BYTES);

@@ -78,7 +78,8 @@ final class Lexer {
         String shown = token == Token.NAME || token == Token.STRING || token == Token.NUMBER || token == Token.OTHER
                 ? raw()
                 : token.text;
-        // Do not quote a NUL token: in C Lua it would terminate the message.
+        // If the offending token is a NUL byte, omit "near '…'" from the error. C Lua cannot print it either, because
+        // NUL ends a C string.
         return token == Token.OTHER && source[start] == 0 ? errorWithoutToken(message) : error(message, shown);
     }
 

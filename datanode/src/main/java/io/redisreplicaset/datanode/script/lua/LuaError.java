@@ -32,7 +32,7 @@ public final class LuaError extends RuntimeException {
         return value;
     }
 
-    /// Prefixes the message with a source location, unless it has one or needs none.
+    /// Prefixes the error message with the script name and line. Does nothing if the message is already complete.
     void addLocation(String where, Meter meter) {
         if (!hasLocation) {
             prependLocation(where, meter);

@@ -23,7 +23,8 @@ public final class LuaString implements LuaValue, Comparable<LuaString> {
         return new LuaString(latin.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /// Decodes bytes held as Latin-1 characters as UTF-8, for replies and the log.
+    /// Converts a string that holds one raw byte per character into readable text, by decoding those bytes as
+    /// UTF-8. Used for replies and the log.
     public static String decoded(String latin) {
         return new String(of(latin).bytes, StandardCharsets.UTF_8);
     }

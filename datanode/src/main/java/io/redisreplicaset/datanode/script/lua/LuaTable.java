@@ -29,7 +29,7 @@ public final class LuaTable implements LuaValue {
     private LuaValue[] values = NOTHING;
     private int[] links = NO_LINKS;
 
-    /// The search for a free hash slot continues downwards from this index, exclusive.
+    /// Free slots are taken from the end of the hash array. The next search starts just below this index.
     private int freeEnd;
 
     private @Nullable LuaTable metatable;
@@ -282,7 +282,8 @@ public final class LuaTable implements LuaValue {
         values[slot] = value;
     }
 
-    /// Moves a colliding entry to a free slot, because it occupies another key's main position.
+    /// Moves the entry in `slot` to the slot `free`. The entry was there only because of a collision, and a new key
+    /// now hashes to `slot`.
     private void moveAway(int chain, int slot, int free) {
         int before = chain;
         while (links[before] != slot) {

@@ -23,14 +23,15 @@ public final class LuaVm {
     /// The maximum call depth of one coroutine.
     private static final int MAX_CALLS = 20_000;
 
-    /// The maximum depth of re-entrant calls into the VM, and of nested coroutine resumes.
+    /// The nesting limit for calls from Java back into Lua, such as a `table.sort` comparator. It also limits
+    /// nested `coroutine.resume` calls.
     private static final int MAX_NESTED = 198;
 
     private static final int FRAME_BYTES = 96;
     private static final int REFERENCE_BYTES = 4;
 
-    /// Bytes counted against a script's memory limit per library call, to cover small results that are not counted
-    /// individually: a short string, an iterator or a coroutine.
+    /// Each Lua library call counts this many bytes against the script's memory limit. This flat amount covers
+    /// small results, such as a short string, an iterator or a coroutine.
     private static final int RESULT_BYTES = 64;
 
     private final Meter meter;
@@ -159,7 +160,8 @@ public final class LuaVm {
         return running.top;
     }
 
-    /// Starts a call. A Lua function becomes the top frame; a native function delivers its results immediately.
+    /// Starts a function call. For a Lua function, this pushes a stack frame. A function written in Java runs
+    /// immediately.
     void begin(LuaValue function, LuaValue[] arguments) {
         meter.step();
         switch (function) {
@@ -206,7 +208,8 @@ public final class LuaVm {
             meter.charge(RESULT_BYTES);
             return function.body.run(new Call(this, arguments));
         } catch (LuaError error) {
-            // A native function's error gets no source location, unless the function added one.
+            // Add an empty location, so that the VM does not prefix `script:line:` later. A library function that wants
+            // this prefix adds it itself.
             error.addLocation("", meter);
             throw error;
         }

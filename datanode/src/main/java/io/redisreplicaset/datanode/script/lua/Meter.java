@@ -2,7 +2,8 @@ package io.redisreplicaset.datanode.script.lua;
 
 /// Accounts for a script's work and memory, and periodically asks a [Watch] whether the script may continue.
 public final class Meter {
-    /// The number of steps between checks of whether the script may continue: a few microseconds of work.
+    /// The server checks whether to kill a script after this many steps, such as calls or loop iterations. They
+    /// take a few microseconds.
     private static final int STEPS = 4096;
 
     /// The server's hook for killing scripts and limiting their memory.
@@ -35,15 +36,15 @@ public final class Meter {
         if (stepsLeft <= 0) {
             stepsLeft = STEPS;
             watch.working();
-            // Force a check of the free heap, because Lua numbers are allocated without being counted against the
-            // memory limit.
+            // Make the next charge check the real free heap. Lua numbers are allocated without being counted, so they
+            // could otherwise fill the heap unnoticed.
             allowance = 0;
             charge(1);
         }
     }
 
-    /// Counts an upcoming allocation against the script's memory allowance. Frees are not tracked: when the
-    /// allowance runs out, the server is asked how much memory is really available.
+    /// Counts `bytes` against the script's memory limit, before they are allocated. Freed memory is not subtracted.
+    /// Instead, when the limit seems reached, the server is asked how much memory is really free.
     ///
     /// @throws LuaError if not enough memory is available
     public void charge(long bytes) {

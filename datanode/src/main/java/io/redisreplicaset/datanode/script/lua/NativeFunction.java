@@ -15,7 +15,7 @@ public final class NativeFunction implements LuaFunction {
     enum Intrinsic {
         /// `pcall`. For compatibility it returns the `err` text of a Redis error instead of the error table.
         GUARD,
-        /// `xpcall`
+        /// Lua's `xpcall`, which calls a function and passes any error to a handler.
         GUARD_WITH_HANDLER,
         /// `coroutine.resume`
         RESUME,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param captures for each upvalue, its register in the enclosing function, or the bitwise complement of its upvalue
 ///     index in that function
 /// @param subjects the names of operands for error messages: see [#subject]
-@SuppressWarnings("ArrayRecordComponent") // never compared with equals
+@SuppressWarnings("ArrayRecordComponent") // array fields are safe, since equals() is never called
 public record Prototype(
         String chunk,
         int[] code,

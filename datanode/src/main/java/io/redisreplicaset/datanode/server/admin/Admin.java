@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Publishes the node's status on each tick, and serves it as probes and metrics on the admin port.
 public final class Admin implements EventLoopTask {
-    /// An event loop that has not run for this long, or for the busy timeout if that is longer, is stuck.
+    /// The probes consider the event loop stuck if it has not run for this long. If the configured time limit for
+    /// one command is longer, that limit applies instead.
     private static final long STUCK_MILLIS = 30_000;
 
     private static final long SCRIPT_VIEW_NANOS = 100_000_000;
@@ -50,7 +51,8 @@ public final class Admin implements EventLoopTask {
     private volatile NodeView view = NodeView.starting();
     private @Nullable AdminServer server;
 
-    /// Creates the metrics registry on the first scrape, because the metrics library is larger than the server itself.
+    /// Creates the Prometheus registry only on the first scrape, so that a node without monitoring never loads the
+    /// large metrics library.
     private final class LazyMetrics {
         private @Nullable NodeMetrics metrics;
 
@@ -109,9 +111,9 @@ public final class Admin implements EventLoopTask {
         return Activity.of(diagnostics.busy(), view.delays().link(), env.clock().nanos());
     }
 
-    /// Answers the liveness probe. It passes while a replica set member is in a long command: all members apply
-    /// that command at about the same time, so kubelets would restart them all. The operator restarts them instead,
-    /// in a way that keeps the acknowledged writes on a majority.
+    /// Answers the liveness probe. A long command does not fail the probe on a node that has peers. The master and
+    /// its replicas run that command at about the same time, so the kubelets would restart them all. The operator
+    /// handles such restarts instead, and keeps acknowledged writes on a majority.
     private AdminServer.ProbeResult live() {
         long busyMillis = activity().busyMillis();
         return hasPeers && busyMillis > 0
@@ -241,7 +243,8 @@ public final class Admin implements EventLoopTask {
         };
     }
 
-    /// Whether this master rejects writes on purpose but serves reads, as during a migration from or to another server.
+    /// Whether this master is deliberately read-only, for example while its data is being migrated from or to
+    /// another Redis server.
     private boolean isReadOnlyMaster() {
         return membership
                 .filter(present -> present.member().masterRoute() instanceof MasterRoute.Here)

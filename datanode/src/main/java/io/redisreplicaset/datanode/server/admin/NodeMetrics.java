@@ -19,7 +19,7 @@ final class NodeMetrics {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Supplier<NodeView> view;
 
-    @SuppressWarnings("resource") // lives as long as the process
+    @SuppressWarnings("resource") // the GC metrics are never closed, since they run until the process exits
     NodeMetrics(Supplier<NodeView> view, Supplier<Activity> activity) {
         this.view = view;
         describeService(new Group<>(NodeView::service));
@@ -45,7 +45,7 @@ final class NodeMetrics {
         return registry.scrape();
     }
 
-    /// Registers metrics that read from one component of `NodeView`.
+    /// Registers Prometheus gauges and counters for one part of the node's status, such as memory or replication.
     private final class Group<T> {
         private final Function<NodeView, T> group;
 

@@ -3,9 +3,10 @@ package io.redisreplicaset.datanode.server.admin;
 import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 
-/// An immutable copy of the node's status, which the main thread publishes on each tick for other threads.
+/// An immutable copy of the node's status, for the threads that serve probes and metrics. The main thread publishes a
+/// new one periodically.
 ///
-/// [Admin] builds it and uses it for probes, and [NodeMetrics] reads the rest. INFO, ROLE and REPLICASET need no copy,
+/// [Admin] builds it and answers probes from it, and [NodeMetrics] exports it. Commands such as INFO do not need it,
 /// because they run on the main thread.
 record NodeView(
         Service service,
@@ -19,7 +20,7 @@ record NodeView(
         Certificates certificates) {
     /// The node's role and readiness.
     ///
-    /// @param role `master`, `replica`, or the membership state of a node that is neither
+    /// @param role `master`, `replica`, or another state such as `starting`
     /// @param notReadyReason why the node is not ready; empty if it is ready
     record Service(String role, String notReadyReason, boolean isLoading, boolean writesAreOpen) {
         boolean isReady() {
@@ -31,8 +32,11 @@ record NodeView(
         }
     }
 
-    /// The node's election state: its current epoch, the lowest epoch that it has promised to accept, and whether
-    /// it provably holds all writes that it acknowledged. A standalone node reports 0, 0 and true.
+    /// The node's election state. A standalone node reports 0, 0 and true.
+    ///
+    /// - `epoch` is the current election number, like a Raft term.
+    /// - The node rejects masters with an epoch below `promisedEpoch`.
+    /// - `isIntact` means that the node provably still has every write that it acknowledged.
     record Member(long epoch, long promisedEpoch, boolean isIntact) {}
 
     /// The key count of all databases, and the expirations, hits and misses since startup.
@@ -40,7 +44,7 @@ record NodeView(
 
     /// Memory usage, and the evictions and OOM errors since startup.
     ///
-    /// @param evicts whether any key may be evicted at `maxBytes`, so that being full is normal
+    /// @param evicts whether `maxmemory-policy` is an `allkeys-*` policy, under which full memory is normal
     /// @param refusals the number of -OOM replies
     record Memory(long usedBytes, long maxBytes, boolean evicts, long evictedKeys, long refusals) {}
 
@@ -58,21 +62,22 @@ record NodeView(
     record Replication(
             long offset, long backlogBytes, long linkDownMillis, long replicas, long fullSyncs, long partialSyncs) {}
 
-    /// A master's status of replication from an external source.
+    /// A master's status while it imports data from an external Redis server.
     ///
-    /// @param isReadOnly the replica set replicates from a source, or has handed its writes over to another replica
-    ///     set
-    /// @param isFailing the master should replicate from a source but does not
+    /// @param isReadOnly writes are rejected, because the import is still running or another replica set has taken
+    ///     over the writes
+    /// @param isFailing replication from the external server should be running but is not
     record Source(boolean isReadOnly, boolean hasYielded, boolean isFailing, long lagBytes, long lagMillis) {
         static final Source NONE = new Source(false, false, false, 0, 0);
     }
 
-    /// Causes of delay in serving or replicating: the upstream link, long commands and scripts.
+    /// Statistics that explain a slow node: the state of its replication link, time spent in long commands, and
+    /// killed scripts.
     ///
-    /// @param busyMillis the total duration of all finished long event-loop iterations
+    /// @param busyMillis the total time spent in long event-loop iterations that have finished
     record Delays(LinkReport link, long busyMillis, long scriptsKilled) {}
 
-    /// The status reported before the first tick.
+    /// The status that probes and metrics report at startup, until the main thread publishes a real one.
     static NodeView starting() {
         return new NodeView(
                 new Service("starting", "the node is starting", true, false),

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads passwords from files, to keep them out of the command line and the config.
 public final class PasswordFile {
-    /// The environment variable that names the file with the client password (`requirepass`). A standalone node also
-    /// uses it as `masterauth`. A replica set member authenticates differently, so that it never sends the client
-    /// password to a server that has taken over its upstream's address.
+    /// The environment variable that names the file with the client password (`requirepass`).
+    ///
+    /// Only a standalone node also uses this password as `masterauth`. A node in a replica set never sends it,
+    /// because an unrelated server may have been given its master's address.
     public static final String VARIABLE = "RRS_NODE_PASSWORD_FILE";
 
     private static final int MAX_BYTES = 512;
@@ -36,8 +37,8 @@ public final class PasswordFile {
         }
     }
 
-    /// Reads the internal password with which the coordinator and peers authenticate. A member does not start without
-    /// it, since it would have to accept control commands from all clients or from none.
+    /// Reads the internal password with which the operator and the other nodes log in. A node in a replica set
+    /// cannot start without it, because it could not tell their control commands from those of ordinary clients.
     ///
     /// @throws ConfigException the file is not configured, is unreadable, or holds no valid password
     public static InternalPassword internalPassword(Settings settings) throws ConfigException {

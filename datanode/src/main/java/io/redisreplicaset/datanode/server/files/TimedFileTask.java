@@ -10,9 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Runs I/O on one small file while the main thread waits, with a timeout short enough to pass the liveness probe. A
-/// timed-out task may still complete. New tasks are rejected until it does, so older contents never overwrite newer
-/// ones.
+/// Reads or writes a small file on another thread while the main thread waits. The wait times out before a hung disk
+/// can fail the liveness probe.
+///
+/// After a timeout, new tasks are rejected until the old one ends. Otherwise its late write could overwrite newer
+/// contents.
 public final class TimedFileTask {
     private static final long TIMEOUT_SECONDS = 10;
 

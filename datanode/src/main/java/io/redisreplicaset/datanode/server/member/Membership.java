@@ -26,9 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/// The components that make a data node a replica set member: its state machine, peer links and persistent metadata.
+/// The components that a data node needs to be part of a replica set: its failover state machine, its connections to
+/// the other nodes, and its election state on disk.
 ///
-/// @param restoredFor the replica set's id, if the data directory was seeded from a backup
+/// @param restoredFor the replica set's id if the data directory was restored from a backup; otherwise empty
 public record Membership(
         ReplicaSetMember member, PeerLinks peers, MasterPort masterPort, MetaFile disk, Optional<String> restoredFor) {
     /// The marker file that a backup restore leaves in the data directory.
@@ -78,7 +79,8 @@ public record Membership(
         return Optional.of(new Membership(member, peers, masterPort, disk, restoredFor));
     }
 
-    /// With `quorum-fsync` every write is fsynced, whatever else the settings say.
+    /// Forces `appendonly yes` and `appendfsync always` if the durability mode is `quorum-fsync`, which requires an
+    /// fsync for every write.
     static void applyDurability(Settings settings) {
         if (settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
             settings.set(Directives.APPEND_ONLY, true);
@@ -127,13 +129,14 @@ public record Membership(
         }
     }
 
-    /// Starts membership once the data is loaded.
+    /// Joins the replica set, once the data is loaded from disk.
     ///
-    /// @param everyAckWasOnDisk whether the AOF records that every acknowledged write was on disk
-    /// @throws IllegalArgumentException the directory belongs to another replica set
+    /// @param everyAckWasOnDisk whether the AOF shows that writes were acknowledged only after they reached the
+    ///     disk
+    /// @throws IllegalArgumentException the data directory belongs to another replica set
     public void boot(RdbMetadata facts, boolean everyAckWasOnDisk) {
-        // Ignore the epoch and voter list in a backup that another replica set made: the restored data starts a new
-        // replication history.
+        // A backup contains the election state of the replica set that made it. Ignore that state when restoring into a
+        // different replica set, which starts its own replication history.
         Optional<HistoryMarker> marker = facts.marker()
                 .map(HistoryMarker::parse)
                 .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));

@@ -17,11 +17,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/// The file `node.meta` in the data directory, which holds a replica set member's durable election state.
+/// The file `node.meta` in the data directory, which keeps a node's election state across restarts.
 ///
-/// The file is preallocated at its final size, so a node can persist an epoch promise even on a full disk.
-/// (Copy-on-write file systems such as btrfs and ZFS still need a few free blocks.) A file lock prevents a second
-/// process from using the directory.
+/// The file is preallocated at its final size, so the node can save its vote even on a full disk. (Copy-on-write file
+/// systems such as btrfs and ZFS still need a few free blocks.) A file lock prevents a second process from using the
+/// directory.
 final class MetaFile implements MetaStore {
     private static final String NAME = "node.meta";
     private static final String TEMPORARY_NAME = "node.meta.new";
@@ -52,8 +52,8 @@ final class MetaFile implements MetaStore {
         return read(new SystemVolume(Runnable::run), directory, lockFile);
     }
 
-    /// Reads the file of a directory that this process has locked. A missing file is created, and one of format 1 is
-    /// migrated.
+    /// Reads `node.meta`. Creates the file if it is missing, and upgrades it if it has format version 1. The caller
+    /// must have locked the directory.
     static MetaFile read(Volume volume, Path directory, FileChannel lockFile) throws IOException {
         Path path = directory.resolve(NAME);
         try {
@@ -129,13 +129,13 @@ final class MetaFile implements MetaStore {
         }
     }
 
-    /// The latest persisted metadata; empty on a new disk.
+    /// The election state that was last saved to disk; empty on a new disk.
     Optional<NodeMeta> persisted() {
         return slots.newest();
     }
 
-    /// `node.meta` holds two copies of the metadata. Describes the corruption if one had to be ignored; otherwise
-    /// empty.
+    /// Describes the corruption found in `node.meta`, or is empty if there is none. The file holds two copies of
+    /// its data, so the node can start with one corrupt copy.
     Optional<String> damage() {
         return slots.damage();
     }

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Handles `REPLICASET PROFILE [TRY|KEEP <sealed>]` and delegates all other subcommands. A profile (settings, users and
-/// passwords from the operator) is applied atomically, and only if the node could also start with it.
+/// Handles `REPLICASET PROFILE [TRY|KEEP <sealed>]`, with which the operator sends settings, users and passwords to a
+/// running node. They are applied atomically, and only if the node could also restart with them. Other subcommands are
+/// delegated.
 public final class ProfileCommand implements MembershipControl {
     private final MembershipControl member;
     private final NodeLog log;
@@ -34,10 +35,10 @@ public final class ProfileCommand implements MembershipControl {
     private final ProfileFiles files;
     private Profile active;
 
-    /// The settings, users and passwords last saved to disk, which a restart would load.
+    /// The operator-provided settings, users and passwords that were last saved to disk. A restart would load these.
     private Profile persisted;
 
-    /// Applies the operator-provided users and passwords that were read at startup, before any client can connect.
+    /// Applies the ACL users and passwords from the operator. This runs at startup, before any client can connect.
     public ProfileCommand(
             MembershipControl member,
             NodeLog log,
@@ -88,8 +89,8 @@ public final class ProfileCommand implements MembershipControl {
             throw in.node().scripts().busy();
         }
         InternalPassword password = password().orElseThrow();
-        // Read the argument as bytes: it holds all users and settings, and may exceed the size limit for text
-        // arguments.
+        // This argument holds all users and settings from the operator. Read it as raw bytes, because it may exceed the
+        // size limit for text arguments.
         String text = password.unseal(new String(in.bytes(3), StandardCharsets.US_ASCII))
                 .orElseThrow(() -> new ErrorReply("ERR the profile is not sealed with the password of this node"));
         try {
@@ -115,7 +116,8 @@ public final class ProfileCommand implements MembershipControl {
         }
     }
 
-    /// Applies the settings that the operator sent as one CONFIG SET, giving the same values as a restart with them.
+    /// Applies the operator's new settings all at once, like a single CONFIG SET. The resulting values are the same
+    /// as after a restart with those settings.
     private void configure(Invocation in, Profile next) throws ConfigException {
         if (next.config().equals(active.config())) {
             return;
@@ -123,8 +125,8 @@ public final class ProfileCommand implements MembershipControl {
         Settings wanted = next.over(files.base());
         SystemMemory.fit(wanted, log);
         Membership.applyDurability(wanted);
-        // Leave out `notify-keyspace-events`: a value that a client set with CONFIG SET stays until the operator
-        // changes that setting.
+        // Skip `notify-keyspace-events` here. Clients may set it with CONFIG SET, and their value must survive when the
+        // operator changes unrelated settings.
         List<Directive<?>> directives = Stream.concat(
                         active.config().keySet().stream(), next.config().keySet().stream())
                 .distinct()

@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Loads a member's profile (settings, users and passwords) at startup, from the mounted file or from the local copy of
-/// the last profile received. The newer one wins, because the kubelet updates mounted files up to a minute late.
+/// Loads the operator's settings, users and passwords at startup. There are two copies: a file mounted into the pod,
+/// and a local file with what the operator last sent directly. The newer one wins, because the kubelet updates mounted
+/// files up to a minute late.
 public final class ProfileFiles {
     private final Settings base;
     private final Profile first;
@@ -40,8 +41,8 @@ public final class ProfileFiles {
         try {
             return read(path);
         } catch (ConfigException absentOrCutOff) {
-            // Ignore a missing or truncated local copy, which is never fsynced. That is safe: after a power loss, the
-            // kubelet recreates the mounted file with the latest contents.
+            // The local copy of the operator's settings is never fsynced, so a power loss can truncate or lose it.
+            // Ignoring it is safe, because the kubelet then mounts the latest settings anyway.
             return Profile.NONE;
         }
     }

@@ -31,8 +31,8 @@ public final class Exit implements ProcessExit {
     @Override
     public void halt(int wanted) {
         if (loop.eventLoop().inEventLoop()) {
-            // Close the listening sockets first. On exit the kernel closes them last, which would let a
-            // just-disconnected client reconnect.
+            // Stop listening before exiting. The kernel closes client sockets before listening ones, so a disconnected
+            // client could otherwise reconnect to the dying process.
             stopListening.run();
         }
         Runtime.getRuntime().halt(wanted);

@@ -4,20 +4,21 @@ import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import java.util.function.LongSupplier;
 
-/// Triggers GC for the garbage that large requests and replies leave in the old generation. Otherwise the JVM would
-/// grow the heap to `-Xmx` (by default 1/4 of RAM) and never return it to the OS.
+/// Triggers a JVM garbage collection to free the heap that large requests and replies have used. Otherwise the JVM
+/// would grow the heap to `-Xmx` (by default 1/4 of RAM) and never return it to the OS.
 ///
-/// A collection pauses all clients, for about 20 ms with little live data. It therefore runs only if there is much
-/// garbage, or once heap usage is stable again. Collections for the second reason take at most 1/1000 of the time.
+/// A collection pauses all clients, for about 20 ms with little live data. So it runs in only two cases:
+/// - There is a lot to free.
+/// - Heap usage has stopped changing. These collections take at most 1/1000 of the time.
 public final class GcTrigger implements EventLoopTask {
     /// A heap up to this size is not shrunk.
     private static final long SMALL_BYTES = 64L << 20;
 
-    /// Garbage above this size is collected immediately, provided it also exceeds the live data.
+    /// A GC is forced as soon as heap usage has grown by more than this since the last forced GC, and has also doubled.
     private static final long MAX_GARBAGE_BYTES = 256L << 20;
 
-    /// Heap usage counts as stable while it varies by no more than this. The value exceeds the young generation's
-    /// size, so garbage from small requests does not count as a change.
+    /// Heap usage counts as stable while it varies by no more than this. The value is larger than the JVM's young
+    /// generation, so ordinary short-lived objects do not count as a change.
     private static final long GROWTH_BYTES = 16L << 20;
 
     private static final long STABLE_NANOS = 10_000_000_000L;
@@ -27,7 +28,7 @@ public final class GcTrigger implements EventLoopTask {
     /// Without `-XX:-ShrinkHeapInSteps`, the JVM needs four collections in a row to return all free memory.
     private static final int SHRINKING_STEPS = 4;
 
-    /// After a GC, the JVM keeps a heap of up to this multiple of the live data.
+    /// The JVM shrinks the heap only if it is more than this many times larger than the live objects.
     private static final int FREE_FACTOR = 4;
 
     private final LongSupplier used;
@@ -52,7 +53,7 @@ public final class GcTrigger implements EventLoopTask {
         this.committed = committed;
         this.collector = collector;
         this.nanos = nanos;
-        // A heap never shrinks below `-Xms`.
+        // The heap's size at startup is `-Xms`. The JVM never shrinks it below that, so do not try.
         this.smallBytes = Math.max(SMALL_BYTES, committed.getAsLong());
     }
 
@@ -72,8 +73,8 @@ public final class GcTrigger implements EventLoopTask {
         }
     }
 
-    /// Whether a GC might shrink the heap. The first one is always tried, to measure the live data. Further ones
-    /// are skipped if much of the heap is live, as with many clients.
+    /// Whether a GC might shrink the heap. One GC is always tried, because it reveals how much of the heap is in
+    /// use. If that is a large part, as with many clients, no more are tried.
     private boolean mayShrink() {
         return committed.getAsLong() > Math.max(smallBytes, shrinkCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
     }

@@ -3,11 +3,11 @@ package io.redisreplicaset.datanode.server.process;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Collects garbage when the heap grows while the main thread cannot notice: in one long command, or on another thread.
-/// The JVM prefers growing the heap to a full collection, and a full data node has less free memory than the heap's
-/// cap.
+/// A background thread that forces a GC when the Java heap grows too much. The main thread cannot notice growth during
+/// a long command, or growth caused by other threads.
 ///
-/// Its thread runs only while the heap could outgrow its allowance.
+/// The JVM would rather grow the heap than run a full GC, but a node full of data has no memory for a heap of maximum
+/// size. The thread sleeps while there is enough memory for that.
 final class HeapWatchdog {
     /// The interval between heap size checks. The heap's resident memory can grow by about 10 MiB in this time.
     private static final long CHECK_NANOS = 10_000_000;
@@ -23,7 +23,8 @@ final class HeapWatchdog {
         this.allowedBytes = maxHeapBytes;
     }
 
-    /// Lets the heap grow by `bytes` from its current size before the watchdog forces a GC. Main thread only.
+    /// Tells the watchdog thread to force a GC once the heap has grown by more than `bytes` from its current size.
+    /// Main thread only.
     void allowGrowth(long bytes) {
         boolean wasIdle = allowedBytes >= maxHeapBytes;
         allowedBytes = runtime.totalMemory() + bytes;

@@ -8,23 +8,23 @@ import io.redisreplicaset.datanode.linux.CFunction;
 import io.redisreplicaset.datanode.linux.KernelMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// Measures the JVM's memory outside the off-heap store: the committed heap, Netty's buffer pool, and any further usage
-/// that the kernel reports beyond the expected native overhead.
+/// Measures the memory that the process needs in addition to the keys and values. It is the sum of the committed Java
+/// heap, Netty's buffer pool, and any unexpected native memory that the kernel reports.
 public final class JvmMemory implements ProcessMemory, EventLoopTask {
-    /// The JVM's native overhead that the memory budget already reserves, in addition to 1/100 of the store for
-    /// metadata.
+    /// The native memory that the JVM itself is expected to use. The memory budget already reserves this amount,
+    /// plus 1% of the data size for metadata.
     private static final long EXPECTED_NATIVE_BYTES = 56L << 20;
 
-    /// With less headroom for the heap than this, the kernel's memory statistics are read on every tick instead of
-    /// every tenth.
+    /// Memory counts as tight when the heap may grow by less than this. The kernel's memory statistics are then
+    /// read ten times as often.
     private static final long TIGHT_BYTES = 48L << 20;
 
     private static final int RELAXED_TICKS = 10;
     private static final long MIN_GROWTH_BYTES = 4L << 20;
     private static final long SHRINK_PAUSE_NANOS = 1_000_000_000;
 
-    /// How long freed network buffers still count as used memory. It exceeds `-XX:TrimNativeHeapInterval`, after
-    /// which the JVM has returned them to the OS.
+    /// Freed network buffers still count as used memory for this long. The JVM returns them to the OS only every
+    /// `-XX:TrimNativeHeapInterval`, so this value must be longer.
     private static final long TRIMMED_NANOS = 6_000_000_000L;
 
     private final Runtime runtime = Runtime.getRuntime();
@@ -33,8 +33,8 @@ public final class JvmMemory implements ProcessMemory, EventLoopTask {
     private final Memory store;
     private final Clock clock;
 
-    /// The recent peak size of Netty's buffer pool. The peak counts, because malloc keeps freed memory until it is
-    /// trimmed.
+    /// The recent peak size of Netty's buffer pool. The current size would understate memory use, because malloc
+    /// returns freed memory to the OS only later.
     private long bufferBytes;
 
     private long bufferPeakNanos;

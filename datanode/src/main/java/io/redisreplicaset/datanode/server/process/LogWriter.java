@@ -36,7 +36,7 @@ public final class LogWriter implements NodeLog {
     /// Opens the log. A relative `logfile` is resolved against `dir`.
     ///
     /// @throws IOException `logfile` can't be opened for appending
-    @SuppressWarnings("resource") // open until the process ends
+    @SuppressWarnings("resource") // the log file stays open until the process exits
     public static LogWriter open(Settings settings, boolean isSentinel) throws IOException {
         String file = settings.get(Directives.LOG_FILE);
         File path = Path.of(settings.get(Directives.DIR)).resolve(file).toFile();

@@ -30,7 +30,8 @@ final class StallDetector {
         return isNew;
     }
 
-    /// How long the watchdog can sleep before a new stall is possible.
+    /// How long the watchdog thread can sleep: the time until an event-loop iteration could next exceed
+    /// `watchdog-period`.
     long quietNanos(long nowNanos) {
         return isReported ? periodNanos : Math.max(0, sinceNanos + periodNanos - nowNanos);
     }

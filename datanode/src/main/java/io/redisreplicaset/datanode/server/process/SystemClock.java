@@ -53,13 +53,16 @@ public final class SystemClock implements Clock {
             last = reading;
             lastNanos = now;
         } catch (IOException | NumberFormatException unreadable) {
-            // The CPU wait goes uncounted, so event-loop iterations appear longer by that much.
+            // Ignore unreadable scheduler statistics. Time spent waiting for a CPU then counts as time that the event
+            // loop was busy.
         }
         return waitedNanos;
     }
 
-    /// Returns how long the thread waited for a CPU between two readings. If it never slept, all time not spent running
-    /// was waiting. Only that calculation includes VM steal time, which the kernel attributes to no thread.
+    /// Returns how long the thread waited for a CPU between two readings.
+    ///
+    /// If the thread never slept, this is the elapsed time minus its CPU time, which also captures VM steal time.
+    /// Otherwise it is the kernel's run-queue time, which misses steal time.
     static long waitBetween(ThreadUsage.Reading first, ThreadUsage.Reading second, long passedNanos) {
         return second.sleeps() == first.sleeps()
                 ? Math.max(0, passedNanos - (second.runNanos() - first.runNanos()))

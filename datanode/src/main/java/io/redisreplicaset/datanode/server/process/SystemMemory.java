@@ -18,11 +18,12 @@ import java.util.function.Supplier;
 public final class SystemMemory implements EventLoopTask {
     private static final long POLL_NANOS = 10_000_000_000L;
 
-    /// The memory reserved for data without a `maxmemory` on non-Linux systems, where all reserved memory is resident.
+    /// The memory reserved for data on non-Linux systems if `maxmemory` is not set. On those systems, reserved
+    /// memory occupies RAM even while unused.
     private static final long DEFAULT_ARENA_BYTES = 256L << 20;
 
-    /// The memory added to the data reservation outside Linux. It covers one allocator block per size class,
-    /// tolerated fragmentation, and the free memory that a command needs before it runs.
+    /// Extra memory reserved on top of `maxmemory` on non-Linux systems. It covers the allocator's partly filled
+    /// blocks, fragmentation, and the free space that a command needs to run.
     private static final long ARENA_SPARE_BYTES = 32L << 20;
 
     /// The heap bytes used by an idle plaintext connection with a short client name.
@@ -42,7 +43,7 @@ public final class SystemMemory implements EventLoopTask {
         use.bufferLimits(bufferLimits());
     }
 
-    /// @param present reads the process's current memory budget
+    /// @param present computes the memory budget from the container's or machine's current memory limit
     SystemMemory(MemoryUse use, long nowNanos, Supplier<MemoryBudget> present) {
         this.use = use;
         this.present = present;
@@ -69,8 +70,8 @@ public final class SystemMemory implements EventLoopTask {
             log.warning("maxmemory " + configured + " does not fit, and is capped at " + maxBytes + ". Raise "
                     + MemoryBudget.LIMIT_NAME + " to " + MemoryBudget.limitMibFor(configured) + "Mi");
         }
-        // Reject a replication backlog as large as `maxmemory`. A replica set member always keeps a backlog, which
-        // would leave no memory for keys once full.
+        // The replication backlog counts towards `maxmemory`, and a node in a replica set always has one. Reject a
+        // backlog size that would leave no memory for keys.
         if (backlog >= maxBytes && !settings.get(Directives.REPLICASET_ID).isEmpty()) {
             throw new ConfigException("repl-backlog-size: wanted less than maxmemory, towards which it counts ("
                     + maxBytes + " bytes), got " + backlog);

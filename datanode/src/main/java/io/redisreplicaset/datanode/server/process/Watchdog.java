@@ -38,8 +38,8 @@ public final class Watchdog {
         try {
             while (true) {
                 Thread.sleep(Duration.ofNanos(stalls.quietNanos(clock.nanos())));
-                // Read the clock first: a delay between the two reads then makes the iteration look shorter, not
-                // longer.
+                // Read the clock before the event loop's timestamp. In the opposite order, a pause of this thread
+                // between the two reads would look like an event-loop stall.
                 long now = clock.nanos();
                 if (stalls.isNew(lastIterationNanos.getAsLong(), now)) {
                     report();

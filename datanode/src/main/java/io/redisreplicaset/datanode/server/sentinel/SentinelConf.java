@@ -53,8 +53,9 @@ final class SentinelConf implements SentinelDisk {
         return !isFailing;
     }
 
-    /// Reads the file, or returns the last written contents if it was deleted or emptied. Rewritten with only its
-    /// `sentinel` lines, it would make the next start listen on all interfaces without a password.
+    /// Reads `sentinel.conf`. If the file was deleted or emptied, returns what was last written. Otherwise the next
+    /// rewrite would lose `bind` and `requirepass`, and a restart would listen on all interfaces without a
+    /// password.
     private List<String> read() throws IOException {
         try {
             List<String> lines = file.read();

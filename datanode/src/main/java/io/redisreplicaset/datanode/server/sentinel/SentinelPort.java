@@ -25,19 +25,20 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Serves the Sentinel emulation of a replica set member on `replicaset-sentinel-port`. Its clients share the node's
-/// ACL users and limits, but have separate commands and Pub/Sub channels, so applications cannot publish
-/// `+switch-master` to them.
+/// Lets a data node answer Sentinel clients on `replicaset-sentinel-port`. The port uses the node's ACL users and
+/// limits. It has its own commands and Pub/Sub channels, so a client on the data port cannot publish a fake
+/// `+switch-master`.
 public final class SentinelPort implements EventLoopTask {
     /// The refresh interval of the emulated Sentinel state while clients are connected. It avoids a refresh in every
     /// event-loop iteration.
     private static final long REFRESH_NANOS = 10_000_000;
 
-    /// How reliably a connection's local address identifies this node's own address, from least to most reliable.
+    /// A node learns its own IP address from incoming connections. This ranks those connections from least to most
+    /// reliable.
     private enum AddressEvidence {
         NONE,
-        /// A loopback connection. Its address is unreliable: it may come from an administrator's port-forward,
-        /// not from a peer.
+        /// The node learned its own IP address from a loopback connection. This is unreliable, because the
+        /// connection may be a `kubectl port-forward`.
         OVER_LOOPBACK,
         OVER_NETWORK
     }
@@ -79,8 +80,8 @@ public final class SentinelPort implements EventLoopTask {
     public void onClientConnected(Client client) {
         if (client.connection().localAddress().endsWith(portSuffix)) {
             if (ownHostEvidence == AddressEvidence.OVER_LOOPBACK) {
-                // This node knows only a loopback address for itself. A peer that has connected since may reveal a
-                // better one.
+                // So far this node knows itself only by a loopback address. Try again to learn its real IP address from
+                // the connections of other nodes.
                 learnOwnHost();
             }
             // Refresh first, so that this client receives no events from before it connected.
@@ -93,15 +94,16 @@ public final class SentinelPort implements EventLoopTask {
     @Override
     public void onClientDisconnected(Client client) {
         clients.remove(client);
-        // Take this node's own IP address from the closing connection, which may be the only source: a single-node
-        // replica set has no peers, and the operator may be disconnected when the first client asks.
+        // This node learns its own IP address from the connections of the operator and other nodes. Save it before this
+        // connection is gone. With a single node, no such connection may be open when a Sentinel client asks for the
+        // address.
         if (addressEvidence(client).compareTo(ownHostEvidence) > 0) {
             takeOwnHost(client);
         }
     }
 
-    /// Refreshes the emulated Sentinel state even without clients, so that no higher epoch is missed: the peer that
-    /// reports it may restart and stop doing so.
+    /// Refreshes the emulated Sentinel state even when no client is connected. Otherwise this node could miss a
+    /// newer election, because the peer that reports it may restart and stop reporting it.
     @Override
     public void tick(long nowNanos) {
         if (clients.isEmpty()) {
@@ -147,12 +149,14 @@ public final class SentinelPort implements EventLoopTask {
             side.pubSub().publish(Ascii.bytes(each.event()), LosslessUtf8.encode(each.payload()));
         }
         if (isNewEpoch && !emulation.namesMaster()) {
-            // The new epoch already has a master. Poll the peers now to learn which one it is.
+            // A new master has been elected, but this node does not know which. Send heartbeats to the other nodes now
+            // to find out.
             membership.peers().heartbeatNow();
         }
     }
 
-    /// Infers this node's address, which is not configured, from the incoming connections of the coordinator and peers.
+    /// Learns this node's own IP address, which is not configured. It is the address to which the operator and the
+    /// other nodes have connected.
     private void learnOwnHost() {
         clientRegistry.all().stream()
                 .filter(client -> addressEvidence(client) != AddressEvidence.NONE)

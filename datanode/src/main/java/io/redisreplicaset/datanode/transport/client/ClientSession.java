@@ -121,11 +121,11 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     public void channelReadComplete(ChannelHandlerContext ctx) {
         isReading = false;
         if (isOnIoThread) {
-            // Defer the flush, so that the I/O thread is woken once per event-loop iteration.
+            // Flush at the end of the event-loop iteration, so that the I/O thread is woken only once for all replies.
             markUnflushed();
         } else if (mainLoop.kind().defersWrites()) {
-            // With io_uring, flush right away. Batched replies would be submitted only after the whole event-loop
-            // iteration, which may include a long script.
+            // With io_uring, flush now instead of batching. A batched reply would not reach the kernel until the
+            // event-loop iteration ends, so a long script could delay it.
             flush();
         } else {
             isInBatch = true;
@@ -140,8 +140,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /// Whether input must be buffered instead of executed. Even with reading paused, bytes still arrive: those in
-    /// flight, and everything sent before a disconnect.
+    /// Whether new requests must be buffered, because the client is blocked or its script is still running. Pausing
+    /// reads is not enough: input may already be on its way, and Netty reads all remaining input on a disconnect.
     private boolean waits(Client itsClient) {
         return itsClient.isBlocked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
     }
@@ -201,7 +201,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
 
     private void enforceQueryBufferLimit(Client itsClient) {
         pending.countArguments();
-        // Requests that pile up because this node throttles the client do not count towards its query buffer limit.
+        // This node delays a client's requests while its earlier replies are pending. The backlog is not the client's
+        // fault, so allow extra bytes beyond `client-query-buffer-limit`.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
         if (inputBytes() - excusedBytes > engine.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
@@ -220,8 +221,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             runPending(itsClient);
         }
         if (readSwitch.hasEnded()) {
-            // The client has closed its side. Schedule a flush even without replies, because the flush closes the
-            // connection.
+            // The client has closed its sending side. `flush` is what closes such a connection, so schedule it even if
+            // there are no replies.
             markUnflushed();
         }
     }
@@ -229,8 +230,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
-            // The client's script is still running, possibly in a transaction that subscribes later. Report the
-            // disconnect to the engine only afterwards, or those subscriptions would leak.
+            // The client's script is still running, so postpone the cleanup until it ends. The script may be inside a
+            // MULTI that subscribes afterwards, and that subscription would never be removed.
             isGone = true;
             close();
             return;
@@ -286,8 +287,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return isClosing;
     }
 
-    /// Adjusts the count of pending output bytes that reference stored values instead of copying them. Thread-safe,
-    /// because I/O threads call it when they release a buffer.
+    /// Large values are sent straight from the keyspace, without a copy. This adjusts the count of such bytes that
+    /// are still unsent. Thread-safe, because I/O threads call it when they release a buffer.
     void countSharedOutput(int bytes) {
         sharedOutput.addAndGet(bytes);
     }
@@ -342,8 +343,9 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         handoff.acceptState(state);
     }
 
-    /// Resumes a session from a [ProxiedClient] or a previous master. Executes and releases `unrun`, the requests not
-    /// yet executed.
+    /// Starts serving a client that was waiting for a master or connected to the previous one (see
+    /// [ProxiedClient]). Restores its connection state, then runs its pending requests in `unrun` and releases that
+    /// buffer.
     void takeOver(byte[] state, ByteBuf unrun) {
         Client itsClient = client;
         if (itsClient != null && !isClosing) {
@@ -378,7 +380,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         return true;
     }
 
-    /// Closes a half-closed client that blocks on keys. It may be gone, and an element popped for it would be lost.
+    /// Called when the client blocks in a command such as BLPOP. If it has already closed its sending side, it is
+    /// disconnected: it may be gone, and an element popped for it would be lost.
     @Override
     public void waitsForKeys() {
         if (client != null && readSwitch.hasEnded()) {
@@ -492,13 +495,15 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     @Override
     public void close() {
         if (context != null && !isClosing && (isOnIoThread || isUnflushed)) {
-            // Flush now: these replies would otherwise wait for the end of the event-loop iteration, after the close.
+            // Send the pending replies now. They are normally flushed at the end of the event-loop iteration, but the
+            // connection will be closed by then.
             context.flush();
         }
         abort();
     }
 
-    /// Closes the connection without the replies that have made it exceed its output limit.
+    /// Closes the connection immediately and drops unsent replies, for example when the client exceeds its output
+    /// buffer limit.
     void abort() {
         isClosing = true;
         if (client != null) {
@@ -513,8 +518,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /// Flushes replies batched earlier in this event-loop iteration, so that they are not lost when another client's
-    /// command ends this session.
+    /// Sends the replies that are waiting for the batched flush. They would otherwise be lost if another client's
+    /// command, such as CLIENT KILL, ends this session first.
     private void leaveBatch(ChannelHandlerContext ctx) {
         if (isInBatch) {
             isInBatch = false;
@@ -522,9 +527,10 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         }
     }
 
-    /// Ends a session that has read nothing, and leaves the connection open for another one.
+    /// Ends this session before it has read any input. The socket stays open, so that a new session can take it
+    /// over.
     ///
-    /// @return false if the connection is closing, as after a refusal
+    /// @return false if the connection is already closing, for example because the client was rejected
     boolean withdraw() {
         boolean isOpen = client != null && !isClosing;
         if (isOpen) {

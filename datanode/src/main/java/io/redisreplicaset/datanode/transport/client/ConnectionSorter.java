@@ -20,15 +20,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Moves a new connection on a replica set member's `port` to the right event loop, then removes itself from the
-/// pipeline.
+/// Assigns a new connection to a thread, based on its first bytes, then removes itself from the pipeline. Used on the
+/// data port of a node in a replica set.
 ///
-/// The first bytes decide. Operator and peer heartbeat connections go to the [StandbyLoop], which can answer while the
-/// main thread is busy. All others go to their home loop: the main loop or an I/O thread. A channel moves only while it
-/// has no session, so no other thread can write to it meanwhile.
+/// Connections from the operator and heartbeats from other nodes go to the [StandbyLoop], which can answer while the
+/// main thread is busy. All others go to the main thread or an I/O thread. A connection moves only while it has no
+/// client session, so no other thread can write to it meanwhile.
 public final class ConnectionSorter extends ChannelInboundHandlerAdapter {
-    /// An empty line that a peer sends before AUTH to mark a heartbeat connection, since replication connections
-    /// log in as the same user. The request parser of every release ignores it.
+    /// A node sends this empty line before AUTH to mark a connection as one for heartbeats. AUTH alone would not
+    /// show that, because replication logs in as the same user. All releases ignore an empty line.
     public static final String HEARTBEAT_PREFACE = "\r\n";
 
     private static final String OPERATOR = "\r\n$4\r\nAUTH\r\n$10\r\nreplicaset\r\n";
@@ -44,14 +44,17 @@ public final class ConnectionSorter extends ChannelInboundHandlerAdapter {
     private final BiConsumer<Channel, ClientSession> attach;
     private final HeldInput held;
 
-    /// A provisional client session, created before the first read so that a connection that sends nothing still
-    /// counts as a client. Exists only on the main loop or an I/O thread.
+    /// The client session, created before the first read so that a silent connection still counts as a client. It
+    /// is null while the connection is on the thread that answers heartbeats.
     private @Nullable ClientSession session;
 
     private boolean isMoving;
     private boolean hasInputEnded;
 
-    /// @param attach appends a session to the pipeline of a channel that is on `home`
+    /// `home` is the event loop that serves the connection if it is an ordinary client: the main loop or an I/O
+    /// thread.
+    ///
+    /// @param attach adds a client session to the channel's pipeline, once the channel is on that loop
     ConnectionSorter(StandbyLoop standby, EventLoop home, BiConsumer<Channel, ClientSession> attach) {
         this.standby = standby;
         this.home = home;
@@ -131,8 +134,8 @@ public final class ConnectionSorter extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Moves the channel to another event loop. Thread-safe: the move runs as a separate task, outside the channel's
-    /// current event.
+    /// Moves the channel to another event loop. It can be called from any thread or handler, because the move runs
+    /// later, as a separate task.
     private void move(ChannelHandlerContext ctx, EventLoop target) {
         ctx.executor().execute(() -> {
             Channel channel = ctx.channel();
@@ -143,7 +146,8 @@ public final class ConnectionSorter extends ChannelInboundHandlerAdapter {
             channel.config().setAutoRead(false);
             TlsInboundThrottle tls = channel.pipeline().get(TlsInboundThrottle.class);
             if (tls != null && tls.isComputing()) {
-                // Retry later: a TLS handshake task on another thread must first report back to this loop.
+                // The connection cannot change event loops yet. A worker thread is computing its TLS handshake, and
+                // will deliver the result to the current loop. Retry shortly.
                 Future<?> _ = ctx.executor().schedule(() -> move(ctx, target), 1, TimeUnit.MILLISECONDS);
                 return;
             }
@@ -189,7 +193,8 @@ public final class ConnectionSorter extends ChannelInboundHandlerAdapter {
         leave(ctx);
     }
 
-    /// Removes this handler from the pipeline, and passes the buffered input and any half-close on to the next one.
+    /// Removes this handler from the pipeline. The next handler receives the input buffered so far, followed by EOF
+    /// if the client has already sent it.
     private void leave(ChannelHandlerContext ctx) {
         byte[] bytes = held.take();
         ctx.pipeline().remove(this);

@@ -18,11 +18,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An operator or peer heartbeat connection on the [StandbyLoop]. Its session runs on the main thread, as with
-/// `io-threads`. While the main thread is busy, the [BusyResponder] answers the requests that it supports.
+/// A connection from the operator, or a heartbeat connection from another node. A separate thread, the [StandbyLoop],
+/// does its I/O. The main thread normally executes its requests. While the main thread is busy, the [BusyResponder]
+/// answers those that it supports.
 ///
-/// Both threads take input from one buffer under this object's lock. The standby thread does so only when the session
-/// has no unanswered input, so replies stay in order and none is sent twice.
+/// Both threads take requests from one buffer, under this object's lock. The standby thread waits until the main thread
+/// has answered all that it took, so replies stay in order and none is sent twice.
 final class ControlConnection extends ChannelInboundHandlerAdapter {
     /// Reading from the socket pauses while this many bytes of input are waiting for the main thread.
     private static final int MAX_WAITING_BYTES = 2 * StandbyThread.READ_BYTES;
@@ -30,13 +31,13 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
     private final StandbyLoop standby;
     private final BusyResponder responder;
 
-    // These fields are used only by the standby thread, which does this connection's I/O.
+    // This field and the next two are used only by the thread that does this connection's I/O.
     private @Nullable ChannelHandlerContext context;
     private @Nullable Runnable delivery;
     private boolean hasInputEnded;
 
-    // The unanswered input. It and the following fields are shared with the main thread, and guarded by this object's
-    // lock.
+    // Requests that have not been answered yet. The I/O thread and the main thread share this field and the following
+    // ones, under this object's lock.
     private final HeldInput input;
     private BusyResponder.@Nullable Login login = BusyResponder.Login.ANONYMOUS;
     private boolean hasLoginChanged;
@@ -44,7 +45,8 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
     private boolean isReadingPaused;
     private long deliveries;
 
-    /// Whether the session has input that it may not have answered yet. Main thread only.
+    /// Whether the main thread has taken requests from this connection that it may not have answered yet. Main
+    /// thread only.
     private boolean isSessionAtWork;
 
     ControlConnection(StandbyLoop standby) {
@@ -135,7 +137,8 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         send(replies);
     }
 
-    /// Returns false on a protocol error, leaving the main thread to report it.
+    /// Parses the next request. Returns false if it is incomplete or malformed. The main thread sends the protocol
+    /// error later.
     private static boolean parses(RequestParser parser, byte[] bytes, int at) {
         try {
             return parser.parse(bytes, at, bytes.length);
@@ -189,13 +192,14 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         }
         isSessionAtWork = true;
         handover.deliver(ofSession, bytes);
-        // Flush now, because a long command could delay the end of the event-loop iteration.
+        // Send the reply now. The usual flush at the end of the event-loop iteration could be delayed by another
+        // client's long command.
         session.flush();
     }
 
-    /// Once the main thread has answered all its input, lets the standby thread (which replies while the main
-    /// thread is busy) answer again. The switch is queued behind the session's writes on the same event loop, which
-    /// keeps replies in order.
+    /// A standby thread answers this connection while the main thread is busy. This re-enables it once the main
+    /// thread has answered all requests that it took. The switch is queued behind those replies, so replies stay in
+    /// order.
     private void handBack(ClientSession session) {
         Client client = session.client();
         if (isSessionAtWork && client != null && session.inputBytes() == 0) {

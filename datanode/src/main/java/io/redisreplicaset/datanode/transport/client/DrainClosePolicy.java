@@ -6,27 +6,28 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/// Decides when to close a proxied connection that was handed off by an earlier master or uses
-/// `replicaset-proxy-persistent`. It is never closed for its age, because client pools treat each close as an error.
-/// When this node shuts down, each connection is closed when its client is least likely to notice:
+/// Decides when to close a client connection that this node forwards to the master long-term: after a switchover, or
+/// with `replicaset-proxy-persistent`. There is no age limit, because client pools treat each close as an error.
+///
+/// When this node shuts down, it closes the connection when the client is least likely to notice:
 ///
 /// ```
-///   it sends PING         a pool is testing it, and silently picks another one
-///   it is idle            it is in a pool, whose next test will find it closed
-///   the deadline passes   it is in use: forwarded requests are answered, and no later request runs
+///   the client sends PING    a pool is testing the connection, and silently picks another one
+///   the connection is idle   it is in a pool, whose next test will find it closed
+///   the deadline passes      it is in use: forwarded requests are answered, and no later request runs
 /// ```
-/// Pure; all times are monotonic.
+/// This class does no I/O. All times are monotonic.
 final class DrainClosePolicy implements ProxyClosePolicy {
-    /// A connection counts as idle after this long. It exceeds the time between a client pool's health check and the
-    /// connection's use.
+    /// During shutdown, a connection is closed after this long without traffic. A shorter time could close a
+    /// connection that a client pool has just health-checked and is about to use.
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// How long active connections are still proxied during shutdown. The rest of the 5-second shutdown wait is for the
-    /// last replies.
+    /// After shutdown begins, requests of active clients are still forwarded to the master for this long. Shutdown
+    /// waits 5 seconds in total, which leaves time for the last replies.
     static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// How long a client may stay proxied to a node that is no longer master. A running ex-master hands its clients
-    /// back to the proxy much sooner; a frozen or powered-off one never does.
+    /// A client is disconnected if this node still forwards it to the old master this long after a change of
+    /// master. A running old master releases its clients much sooner, but a frozen or powered-off one never does.
     static final long SUPERSEDED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final ByteBuf PING =
@@ -36,8 +37,10 @@ final class DrainClosePolicy implements ProxyClosePolicy {
     private boolean hadTraffic;
     private boolean isShuttingDown;
 
-    // These four fields hold the last time at which the connection had traffic, this node was not shutting down, the
-    // proxy's target was master, and requests were being forwarded.
+    // When the connection last had traffic. Similarly, the next three fields hold the last time that:
+    // - this node was not yet shutting down
+    // - the node that receives the forwarded requests was still the master
+    // - requests were still being forwarded
     private long lastTrafficNanos;
     private long nodeStayedNanos;
     private long masterStayedNanos;

@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/// Buffers a client's session state and unexecuted requests until a master accepts the client. All of it counts against
-/// the [QueryBufferBudget].
+/// Holds a client's connection state and unexecuted requests while the client is being moved to a new master. This
+/// memory counts against the limit for query buffers, [QueryBufferBudget].
 final class HandoffBuffer {
     private final QueryBufferBudget budget;
     private final Deque<byte[]> chunks = new ArrayDeque<>();
@@ -21,14 +21,15 @@ final class HandoffBuffer {
         this.budget = budget;
     }
 
-    /// The serialized session; empty if no master has served the client yet.
+    /// The client's serialized connection state, to be restored on the new master. Empty if no master has served
+    /// the client yet.
     byte[] state() {
         return state;
     }
 
-    /// Appends bytes to the serialized session, and releases the buffer.
+    /// Appends a part of the client's serialized connection state, and releases `bytes`.
     ///
-    /// @return false if they exceed the size limit or the memory budget
+    /// @return false if the state would be too large, or the memory for query buffers is used up
     boolean addState(ByteBuf bytes) {
         int before = state.length;
         int count = bytes.readableBytes();
@@ -54,9 +55,9 @@ final class HandoffBuffer {
         return !chunks.isEmpty();
     }
 
-    /// Appends request bytes, and releases the buffer.
+    /// Buffers client requests for the next master, and releases `bytes`.
     ///
-    /// @return false if they exceed the size limit or the memory budget
+    /// @return false if this client has buffered too much, or the memory for query buffers is used up
     boolean add(ByteBuf bytes) {
         int count = bytes.readableBytes();
         boolean fits =
@@ -71,7 +72,8 @@ final class HandoffBuffer {
         return fits;
     }
 
-    /// Moves the requests of `earlier` in front of this buffer's, adopts its session state, and empties it.
+    /// Moves the contents of `earlier` into this buffer. Its requests go first, and its copy of the client's
+    /// connection state replaces this buffer's.
     void putInFront(HandoffBuffer earlier) {
         earlier.chunks.reversed().forEach(chunks::addFirst);
         count(earlier.requestBytes);

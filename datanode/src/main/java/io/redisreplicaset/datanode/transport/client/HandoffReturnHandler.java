@@ -10,10 +10,11 @@ import io.redisreplicaset.datanode.transport.ChannelActions;
 import io.redisreplicaset.datanode.transport.ProxyFrame;
 import java.io.IOException;
 
-/// Returns a proxied client's session to its proxy node after this node stops being master. Proxying it onward would
-/// add a hop with each switchover.
+/// Runs on a master that has stepped down, for a client that another node forwards to it. Sends the client's state back
+/// to that node, which then connects to the new master. Forwarding the client from here would add a hop with each
+/// switchover.
 ///
-/// The proxy may send more requests before it learns of the handoff. All of them are returned, up to its half-close.
+/// Requests that still arrive are sent back too, until that node half-closes the connection.
 final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements MasterPort.ClosingConnection {
     private final MasterPort port;
     private final HandoffBuffer buffered;
@@ -29,8 +30,8 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
         this.context = IoThreadBridge.replaceSession(ofSession, this);
     }
 
-    /// Starts returning a client to the node that proxies it: replaces the session handler and sends the serialized
-    /// session. Call it after the session's last reply.
+    /// Starts sending a client's state back to the node that forwards this client, because this node is no longer
+    /// the master. Replaces the connection's handler, so call it after writing the last reply.
     static void begin(MasterPort port, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
         HandoffReturnHandler handler = new HandoffReturnHandler(port, ofSession, buffered);
         port.addClosing(handler);
@@ -38,7 +39,8 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
         handler.sendOn();
     }
 
-    /// Times the handoff out, in case the proxy node is frozen or its client does not read replies.
+    /// Closes the connection if sending the client's state back to the forwarding node takes too long. That node
+    /// may be frozen, or its client may not be reading replies.
     @Override
     public void poll(long nowNanos) {
         if (nowNanos - beganNanos >= MaxAgeClosePolicy.MAX_AGE_NANOS) {
@@ -69,8 +71,8 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
         ChannelFuture _ = context.write(kind.of(bytes), context.voidPromise());
     }
 
-    /// Aborts the session handoff by closing the connection. The proxy node receives no END frame, so it
-    /// disconnects the client and runs none of the requests returned to it.
+    /// Gives up moving the client to the new master, and closes the connection. The node that forwards the client
+    /// sees an incomplete transfer, so it disconnects the client and runs none of its pending requests.
     private void abort() {
         isOver = true;
         ChannelActions.close(context);

@@ -4,11 +4,11 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Buffers a connection's input until a client session can process it. All instances share one memory limit. Not
-/// thread-safe.
+/// Buffers a connection's input until the main thread can process it. The buffers of all connections share one memory
+/// limit. Not thread-safe.
 final class HeldInput {
-    /// The limit on buffered input across all connections. Reading normally pauses much earlier, but a half-closed
-    /// socket is read to EOF.
+    /// The limit on input buffered for all connections together. Pausing reads normally keeps it far lower. But
+    /// when a client half-closes, Netty reads all its remaining input anyway.
     static final long MAX_TOTAL_BYTES = 4 * 1024 * 1024;
 
     private static final byte[] EMPTY = {};
@@ -22,7 +22,8 @@ final class HeldInput {
 
     /// Appends `arrived` and releases it.
     ///
-    /// @return false if the budget is used up, so that the bytes were dropped and the connection must be closed
+    /// @return false if the shared memory limit is reached. The bytes are then dropped, and the caller must close
+    ///     the connection
     boolean add(ByteBuf arrived) {
         int count = arrived.readableBytes();
         try {

@@ -33,14 +33,14 @@ final class IoThreadBridge extends ChannelDuplexHandler {
         this.mayWait = mayWait;
     }
 
-    /// Creates a bridge that never blocks on a full main thread queue, for a [ControlConnection], which limits its own
-    /// input.
+    /// Creates a bridge that queues events for the main thread even when the queue is full. It is for operator and
+    /// heartbeat connections ([ControlConnection]), which must never block and limit their own input.
     static IoThreadBridge withoutWaiting(MainEventLoop mainLoop, ChannelInboundHandler session) {
         return new IoThreadBridge(mainLoop, session, false);
     }
 
-    /// Replaces a connection's session handler, with or without I/O threads. Events already queued go to the new
-    /// handler.
+    /// Replaces the handler that processes a connection's input. With `io-threads`, events that are already queued
+    /// for the main thread also go to the new handler.
     ///
     /// @return the new handler's context
     static ChannelHandlerContext replaceSession(ChannelHandlerContext ctx, ChannelInboundHandler next) {
@@ -58,8 +58,8 @@ final class IoThreadBridge extends ChannelDuplexHandler {
         enqueue(() -> session.channelActive(ctx), 0);
     }
 
-    /// Skips the read after a half-close, when it would fail. The session may request one before it learns of the
-    /// half-close.
+    /// Ignores a read request if the client has closed its sending side, because the read would fail. The main
+    /// thread may not know about that close yet.
     @Override
     public void read(ChannelHandlerContext ctx) {
         if (!(ctx.channel() instanceof DuplexChannel socket && socket.isInputShutdown())) {
@@ -75,7 +75,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
         enqueue(() -> read(ctx, bytes), bytes.length);
     }
 
-    /// Passes input directly to the session. Main thread only.
+    /// Passes input to the client session immediately, without queueing it. Main thread only.
     void deliver(ChannelHandlerContext ctx, byte[] bytes) {
         run(() -> read(ctx, bytes));
     }

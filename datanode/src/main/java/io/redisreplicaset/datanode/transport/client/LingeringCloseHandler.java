@@ -9,9 +9,11 @@ import io.netty.util.ReferenceCountUtil;
 import io.redisreplicaset.datanode.transport.ChannelActions;
 import java.util.concurrent.TimeUnit;
 
-/// Performs a lingering close of a proxied connection whose client may still be sending. Closing a socket with unread
-/// bytes resets it and loses the last replies, so a client that retries would run those requests twice. This handler
-/// therefore shuts down output first, and reads and discards further input.
+/// Closes a client connection without losing its last replies: shuts down output first, then reads and discards any
+/// further input. Used for clients that this node forwards to the master.
+///
+/// Closing a socket with unread input would send a TCP reset, which drops those replies. The client might then retry
+/// requests that have already run.
 final class LingeringCloseHandler extends ChannelInboundHandlerAdapter implements MasterPort.ClosingConnection {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -25,7 +27,8 @@ final class LingeringCloseHandler extends ChannelInboundHandlerAdapter implement
         this.context = IoThreadBridge.replaceSession(proxyContext, this);
     }
 
-    /// Starts the lingering close by replacing the connection's proxy handler. Call it after the last reply is written.
+    /// Starts closing a client connection gracefully: pending replies are sent, and further input is discarded.
+    /// Replaces the connection's handler, so call it after writing the last reply.
     static void begin(MasterPort port, ChannelHandlerContext proxyContext) {
         LingeringCloseHandler closer = new LingeringCloseHandler(port, proxyContext);
         port.addClosing(closer);

@@ -74,8 +74,9 @@ public final class Listeners {
     private @Nullable Channel unixChannel;
     private @Nullable Path unixSocket;
 
-    /// @param masterPort handles clients of `replicaset-master-port`; empty on a standalone node
-    /// @param responder answers while the main thread is busy; empty on a standalone node
+    /// @param masterPort routes clients of `replicaset-master-port` to the master; empty on a standalone node
+    /// @param responder answers heartbeats and the operator while the main thread is busy; empty on a standalone
+    ///     node
     public Listeners(
             Engine engine, MainEventLoop mainLoop, Optional<MasterPort> masterPort, Optional<BusyResponder> responder) {
         this.engine = engine;
@@ -98,7 +99,8 @@ public final class Listeners {
         try {
             updateBindings(settings);
         } catch (PortRefused refused) {
-            // Use Redis's wording: tools such as its test suite look for it to retry with another port.
+            // Log the bind failure in Redis's exact words. Tools such as Redis's test suite look for them, and then
+            // retry with another port.
             engine.log(String.valueOf(refused.getMessage()));
             engine.log("Failed listening on port " + refused.number + " (TCP), aborting.");
             throw refused;
@@ -215,7 +217,8 @@ public final class Listeners {
         return text.toString();
     }
 
-    /// @param tls how a TLS port handles plaintext clients; empty for a port without TLS
+    /// @param tls for a TLS port, whether to serve or reject clients that connect without TLS; empty for a
+    ///     plaintext port
     private ServerBootstrap bootstrap(Optional<TlsDetectionHandler.Plain> tls) {
         return bootstrap(this::newSession, tls);
     }
@@ -224,8 +227,9 @@ public final class Listeners {
         return new ClientSession(engine, mainLoop, new SessionHandoff(engine, masterPort));
     }
 
-    /// Creates the listener for a replica set member's `port`. A separate thread accepts, so that the operator can
-    /// connect while the main thread is busy. Each connection is assigned to an event loop afterwards.
+    /// Creates the listener for the data port of a node in a replica set. A separate thread accepts connections, so
+    /// that the operator can connect while the main thread is busy. Each connection is then assigned to an event
+    /// loop.
     private ServerBootstrap memberBootstrap(StandbyLoop loop, Optional<TlsDetectionHandler.Plain> tls) {
         SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
         return listener()
@@ -303,8 +307,8 @@ public final class Listeners {
         }
     }
 
-    /// Registers and binds a listener. On the main loop both steps complete synchronously, even inside a command. It
-    /// blocks only for a listener on the standby loop.
+    /// Opens a listening socket. On the main event loop this completes immediately, so it is safe inside a command
+    /// such as CONFIG SET. It waits only if another thread owns the socket.
     private Channel listen(ServerBootstrap bootstrap, SocketAddress address) throws IOException {
         ChannelFuture step =
                 bootstrap.option(ChannelOption.AUTO_READ, false).register().awaitUninterruptibly();
@@ -317,7 +321,8 @@ public final class Listeners {
             Throwable cause = step.cause();
             throw cause instanceof IOException io ? io : new IOException(cause);
         }
-        // Netty installs its acceptor in a queued task, so start accepting only after that task.
+        // Netty has only queued the task that installs its handler for new connections. Queue the start of accepting
+        // behind that task.
         mainLoop.eventLoop().execute(() -> channel.config().setAutoRead(true));
         return channel;
     }

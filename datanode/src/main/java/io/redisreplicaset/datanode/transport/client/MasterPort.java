@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Implements `replicaset-master-port`, which leads to the master from every member of a replica set. Clients reach the
-/// master even if their routing is updated too late or too early.
+/// Implements `replicaset-master-port`. On any node, this port connects the client to the current master. Clients
+/// therefore reach the master even if a Service is updated too late or too early.
 ///
 /// ```
-///   accepted --this node is the master-------------------------> an ordinary client of this node
-///      |     --another node is the master----------------------> ProxiedClient
-///      '-----> waits, unread --a master becomes known----------> one of the above
+///   new client --this node is the master-----------------------> served here
+///      |       --another node is the master--------------------> forwarded to it (ProxiedClient)
+///      '--no master--> waits --a master becomes known----------> one of the above
 ///                            --timeout-------------------------> MASTERDOWN
 /// ```
-/// This port never serves a replica's data. In a switchover, the old master's clients from this port are routed again,
-/// each with its [HandoffBuffer].
+/// This port never serves a replica's data. In a switchover, its clients move to the new master, along with their state
+/// and pending requests ([HandoffBuffer]).
 public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, ShutdownParticipants.ProxiedClients {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -43,12 +43,12 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
     /// All clients that are being proxied or are waiting for a master.
     private final Set<ProxiedClient> all = new LinkedHashSet<>();
 
-    /// The clients that no master has accepted yet.
+    /// The clients that are still waiting to be connected to a master.
     private final Set<ProxiedClient> awaitingMaster = new LinkedHashSet<>();
 
     private final Set<ClosingConnection> leaving = new LinkedHashSet<>();
 
-    /// A connection that is no longer served, but must finish closing or handing off before the node exits.
+    /// A client connection that is being closed, or moved to the new master. Shutdown waits for it to finish.
     interface ClosingConnection {
         /// Closes the connection if its deadline has passed.
         void poll(long nowNanos);
@@ -58,8 +58,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
     private long nextPollNanos;
     private boolean isShuttingDown;
 
-    /// @param password the internal password that proves replica set membership
-    /// @param directory supplies the current route to the master
+    /// @param password the internal password with which this node logs in to the master
+    /// @param directory tells where the master currently is: on this node, on another one, or unknown
     public MasterPort(
             MainEventLoop mainLoop, Settings settings, InternalPassword password, Supplier<MasterRoute> directory) {
         this.mainLoop = mainLoop;
@@ -84,7 +84,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
 
     @Override
     public void expect(String host, int port, int clients) {
-        // Only TLS connections are slow enough to be worth opening in advance.
+        // Connect to the future master ahead of the switchover only with TLS. Plain TCP connections open fast enough on
+        // demand.
         if (mainLoop.encryption().isOnLinks(Directives.TLS_REPLICATION)) {
             mainLoop.spareUpstream()
                     .keep(
@@ -95,8 +96,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         }
     }
 
-    /// Creates the connection that proxies one client to the master. In a switchover, the master returns the
-    /// client's session state over it.
+    /// Creates the connection that forwards one client to the master. If that master steps down, it sends the
+    /// client's state back over this connection, so that the client can move to the new master.
     ProxyConnection link(
             MasterRoute.There master,
             ReplicaSetTlsMode.ClientSecurity client,
@@ -107,20 +108,21 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         return new ProxyConnection(this, words, state, master, listener);
     }
 
-    /// Creates a proxy connection to a master of an older release, which does not support session handoff.
+    /// Creates a connection that forwards one client to a master that runs an older release. Such a client cannot
+    /// be moved to the new master in a switchover.
     ProxyConnection plainLink(
             MasterRoute.There master, ReplicaSetTlsMode.ClientSecurity client, ProxyConnection.Listener listener) {
         List<String> announcement = new ArrayList<>(
                 List.of("REPLICASET", "CLIENT", settings.get(Directives.REPLICASET_ID), Long.toString(master.epoch())));
-        // Pass on whether the client uses TLS only if connections between nodes are encrypted. Otherwise the master
-        // accepts any client anyway, and its release may not know this argument.
+        // Tell the master whether the client uses TLS. This is skipped if the nodes do not use TLS among themselves:
+        // the master then accepts plaintext clients anyway, and an older release may not know this argument.
         if (ReplicaSetTlsMode.of(settings).encryptsLinks()) {
             announcement.add(client.word());
         }
         return new ProxyConnection(this, announcement, null, master, listener);
     }
 
-    /// Routes a newly accepted connection, or rejects it at `maxclients`.
+    /// Starts connecting a new client to the master, or rejects it if `maxclients` is reached.
     ///
     /// @param clients the number of clients that this node already serves
     void admit(ProxiedClient proxied, int clients) {
@@ -132,8 +134,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         proxied.poll(directory.get(), mainLoop.nanos());
     }
 
-    /// Registers a client as waiting for a master, because it has just connected or its previous master has stepped
-    /// down.
+    /// Adds a client to those waiting to be connected to a master. The client is new, or its previous master has
+    /// stepped down.
     void awaitMaster(ProxiedClient proxied) {
         all.add(proxied);
         awaitingMaster.add(proxied);
@@ -147,13 +149,15 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         leaving.remove(connection);
     }
 
-    /// Unregisters a client that is now served locally or has disconnected.
+    /// Removes a client from those being forwarded to the master. It has disconnected, or this node now serves it
+    /// directly.
     void unregister(ProxiedClient proxied) {
         all.remove(proxied);
         awaitingMaster.remove(proxied);
     }
 
-    /// Records that the master accepted a client, and lets the next waiting client proceed immediately.
+    /// Called when the master has accepted a client that this node forwards to it. The next waiting client may then
+    /// connect immediately.
     void onProxyEstablished(ProxiedClient proxied) {
         awaitingMaster.remove(proxied);
         nextPollNanos = mainLoop.nanos();

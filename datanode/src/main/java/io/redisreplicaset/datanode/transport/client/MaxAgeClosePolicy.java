@@ -2,19 +2,20 @@ package io.redisreplicaset.datanode.transport.client;
 
 import java.util.concurrent.TimeUnit;
 
-/// Closes proxied connections by age, so that clients reconnect to the master and do not keep the extra hop forever.
+/// Limits how long this node forwards a client to the master. Closing the connection makes the client reconnect,
+/// directly to the master, which removes the extra hop.
 ///
 /// ```
-///   PASSES --old enough, or node shuts down-----> STOPS --all requests are answered----> closed
-///      '----------------------------------- time is up: ENDS ------------------------------^
+///   PASSES (forwarding) --old enough, or shutdown--> STOPS (no new requests) --all answered--> closed
+///      '------------------------------- maximum age reached: ENDS -------------------------------^
 /// ```
-/// Pure; all times are monotonic.
+/// This class does no I/O. All times are monotonic.
 final class MaxAgeClosePolicy implements ProxyClosePolicy {
-    /// The age at which a proxied connection without pending requests is closed. By then the Service routes to the
-    /// master in all but the slowest clusters.
+    /// After being forwarded to the master for this long, a client is disconnected as soon as it has no pending
+    /// request. By then the Kubernetes Service almost always points at the master, so the client reconnects there.
     static final long IDLE_CLOSE_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// The age at which forwarding stops even if the client always has a request in flight.
+    /// This node stops forwarding a client's requests to the master after this long, even if the client is never idle.
     static final long DRAIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     /// The age at which a proxied connection is closed even if the client has not read its replies.

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Enforces `client-output-buffer-limit` by disconnecting the client.
 ///
-/// Push messages that wait for a write quorum count towards the limit. Replies that wait for one do not; the client's
-/// next requests are delayed instead.
+/// Some output is held back until enough replicas have acknowledged a write. Held push messages, such as Pub/Sub, count
+/// towards the limit. Held replies do not, because the client's next requests are delayed instead.
 final class OutputBufferLimiter {
     /// Output below this size is not checked. Redis does not count it either.
     private static final long CHECK_FROM_BYTES = 16 * 1024;

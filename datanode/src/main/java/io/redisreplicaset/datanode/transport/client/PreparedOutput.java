@@ -12,7 +12,8 @@ import java.util.List;
 /// One client's replies in Netty buffers. Sending is a separate step, so that they can be held until enough replicas
 /// have acknowledged the write.
 final class PreparedOutput implements ByteSink, Connection.Outgoing {
-    /// Larger output is split into buffers of this size, which do not fragment the pool and are each freed once sent.
+    /// Large replies are split into buffers of this size. This avoids fragmenting Netty's buffer pool, and each
+    /// buffer can be freed as soon as it is sent.
     static final int BUFFER_BYTES = 256 * 1024;
 
     private final ClientSession session;

@@ -18,19 +18,21 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A client of `replicaset-master-port`, which is proxied to the master until this node serves it or it disconnects.
+/// A client that connected to `replicaset-master-port`. This node forwards its traffic to the master, or serves it
+/// directly once this node is the master.
 ///
 /// ```
-///   WAITING --a master is known--> ASKING --master accepts-------> PASSING
+///   WAITING --a master is known--> ASKING --master accepts-------> PASSING (forwarding)
 ///    ^   ^                            |                              | master steps down
 ///    |   '--- rejected, or timeout ---'                              v
-///    '------------ unexecuted requests are returned ------------ RETURNING
+///    '------- old master sends back unexecuted requests -------- RETURNING
 ///
-///   any --> GONE: served locally, rejected, or closed
+///   any --> GONE: served by this node, rejected, or closed
 /// ```
 /// Client input is read only while a master is connected, and only as fast as that master takes it.
 final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyConnection.Listener {
-    /// The timeout for the master to accept or reject a proxied client, excluding local TLS handshake computation.
+    /// How long the master has to accept or reject a client that this node wants to forward to it. The timer stops
+    /// while this node computes its side of the TLS handshake.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
@@ -44,11 +46,12 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     private final MasterPort port;
     private final Engine engine;
 
-    /// Session state and requests not yet sent to the master. Includes input that Netty reads on a half-close although
-    /// reading is paused.
+    /// The client's connection state and requests that have not been sent to the master yet. Requests can arrive
+    /// even while reading is paused, because Netty reads all remaining input when a client half-closes.
     private HandoffBuffer buffered;
 
-    /// Session state and requests being returned by a former master. They precede the locally buffered requests.
+    /// The client's connection state and unexecuted requests, as sent back by a master that has stepped down. These
+    /// requests are older than those in `buffered`, so they must run first.
     private final HandoffBuffer returned;
 
     private @Nullable ChannelHandlerContext context;
@@ -60,8 +63,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     private boolean requestsHaveEnded;
     private boolean clientHasEnded;
 
-    /// Whether the master runs an older release without `REPLICASET CARRY`, so that the client is proxied without
-    /// support for moving its session in a switchover.
+    /// Whether the master runs an older release that lacks `REPLICASET CARRY`. The client is still forwarded to it,
+    /// but cannot be moved to the new master in a switchover.
     private boolean usesLegacyProtocol;
 
     ProxiedClient(MasterPort port, Engine engine) {
@@ -73,13 +76,13 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         returned = new HandoffBuffer(engine.clients().queryBufferBudget());
     }
 
-    /// Turns a local session into a proxied connection, because this node is no longer the master.
+    /// Starts forwarding one of this node's own clients to the new master, after this node has stepped down.
     static void fromSession(MasterPort port, Engine engine, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
         ProxiedClient proxiedClient = new ProxiedClient(port, engine);
         proxiedClient.buffered = buffered;
         proxiedClient.context = IoThreadBridge.replaceSession(ofSession, proxiedClient);
         proxiedClient.readMore(false);
-        // Flush the local session's last replies.
+        // Send the last replies that this node produced while it was the master.
         proxiedClient.context().flush();
         port.awaitMaster(proxiedClient);
     }
@@ -96,7 +99,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
         if (!ConnectionAddresses.of(ctx.channel()).isLoopback() && ProtectedMode.refuses(engine)) {
-            // Let an ordinary session send the protected-mode error.
+            // Protected mode rejects this client. Do not forward it to the master: handle it here, so that it gets the
+            // usual -DENIED error.
             serveHere();
         } else {
             port.admit(this, engine.clients().size());
@@ -105,7 +109,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
 
     // ------------------------------------------------------------------ routing and timeouts
 
-    /// Advances the state machine according to the current route to the master and the timeouts.
+    /// Connects a waiting client to the master once one is known, and enforces the timeouts. Called periodically.
     void poll(MasterRoute route, long nowNanos) {
         switch (state) {
             case WAITING -> choose(route, nowNanos);
@@ -132,7 +136,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         }
     }
 
-    /// Stops reading from the client. The master answers the requests already forwarded, then closes.
+    /// Stops forwarding the client's requests. The master answers those that it has already received, then closes
+    /// the connection.
     private void stop() {
         readMore(false);
         endRequests();
@@ -163,14 +168,15 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         opening.open();
     }
 
-    /// Converts the connection to an ordinary local session, as when this node is the master.
+    /// Serves the client on this node instead of forwarding it, normally because this node is the master.
     private void serveHere() {
         byte[] itsState = buffered.state();
         ByteBuf unrun = buffered.allChunks();
         leave();
         ClientSession session = new ClientSession(engine, port.mainLoop(), SessionHandoff.ofMasterPort(engine, port));
         ChannelHandlerContext ctx = IoThreadBridge.replaceSession(context(), session);
-        // Enable reading first, because the buffered requests may make the session pause it again.
+        // Resume reading before running the buffered requests. One of them may pause reading again, and resuming
+        // afterwards would undo that.
         readMore(true);
         session.channelActive(ctx);
         session.takeOver(itsState, unrun);
@@ -229,12 +235,14 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         sendBuffered();
     }
 
-    /// Whether the client has session state from a previous master that no new master has accepted yet.
+    /// Whether the client is between two masters: this node holds its connection state from the old master, and no
+    /// new master has accepted it yet.
     private boolean hasSessionState() {
         return buffered.state().length > 0;
     }
 
-    /// Sends the buffered requests as fast as the master takes them, then resumes reading from the client.
+    /// Forwards the client's buffered requests to the master, as far as backpressure allows. Once all are sent,
+    /// resumes reading from the client.
     private void sendBuffered() {
         ProxyConnection open = link();
         while (buffered.hasRequests() && open.takesMore()) {
@@ -247,8 +255,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         readMore(state == State.PASSING && !buffered.hasRequests() && open.takesMore() && closePolicy.isForwarding());
     }
 
-    /// Handles the master's refusal of this proxied client. Retries unless the error is permanent, because a node
-    /// that was just promoted or demoted may soon answer differently.
+    /// Called when the master rejects a client that this node wants to forward to it. Most errors are retried,
+    /// because the master may just be changing. A permanent error is sent to the client.
     @Override
     public void refused(String why) {
         port.connectQueue().connecting(-1);
@@ -288,8 +296,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         }
     }
 
-    /// Starts taking the client's session back from a master that has stepped down. Half-closes the connection to
-    /// that master, so that it knows when it has received all the requests that it must return.
+    /// Starts moving the client away from a master that has stepped down. That master sends back every request that
+    /// it did not execute. Half-closing the connection tells it that no more requests will come.
     private void beginReturn() {
         if (state == State.PASSING) {
             state = State.RETURNING;
@@ -343,7 +351,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
 
     // ------------------------------------------------------------------ events from the client
 
-    /// Pauses or resumes reading from the client. Never resumes after a half-close, when a read would fail.
+    /// Pauses or resumes reading from the client. Reading stays off once the client has closed its sending side,
+    /// because a read would fail.
     private void readMore(boolean wanted) {
         ChannelHandlerContext ctx = context();
         boolean reads = wanted && !requestsHaveEnded;
@@ -394,8 +403,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         if (event instanceof ChannelInputShutdownEvent) {
             clientHasEnded = true;
             if (hasSessionState() || state == State.RETURNING) {
-                // Disconnect a client that half-closes while its session moves to a new master. It may be gone, and its
-                // pending BLPOP would pop an element that is never delivered.
+                // The client closed its sending side while being moved to a new master. It may be gone, so disconnect
+                // it. Otherwise a pending BLPOP could pop an element that nobody receives.
                 end();
             } else {
                 endRequests();

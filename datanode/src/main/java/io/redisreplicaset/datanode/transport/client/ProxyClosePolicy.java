@@ -6,28 +6,30 @@ import io.netty.buffer.ByteBuf;
 sealed interface ProxyClosePolicy permits MaxAgeClosePolicy, DrainClosePolicy {
     enum Stage {
         PASSES,
-        /// No more requests are forwarded. The master answers those it has received, then closes.
+        /// This node forwards no more of the client's requests. The master answers those that it has already
+        /// received, then closes the connection.
         STOPS,
         ENDS
     }
 
-    /// Whether to stop forwarding now, so that this request never reaches the master.
+    /// Whether to start closing the client's connection instead of forwarding this request to the master.
     default boolean stopsBefore(ByteBuf request) {
         return false;
     }
 
-    /// Records input from the client, which may be a partial request.
+    /// Called whenever client input is forwarded to the master, even if it is only part of a request.
     void onRequest();
 
     /// Records output from the master.
     void onReply();
 
-    /// Whether the proxy still reads from the client.
+    /// Whether the client's new requests are still forwarded to the master.
     boolean isForwarding();
 
-    /// Returns whether to keep forwarding, stop forwarding or close the connection now.
+    /// Decides whether to keep forwarding a client to the master, stop taking its requests, or close its connection
+    /// now.
     ///
-    /// @param nodeEnds whether the node is shutting down and waits for this connection
-    /// @param anotherIsMaster whether the proxy's target has been replaced as master
+    /// @param nodeEnds whether this node is shutting down and is waiting for this connection to end
+    /// @param anotherIsMaster whether the node that receives the forwarded requests is no longer the master
     Stage at(long nowNanos, boolean nodeEnds, boolean anotherIsMaster);
 }

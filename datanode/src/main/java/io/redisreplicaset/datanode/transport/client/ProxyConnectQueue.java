@@ -2,20 +2,23 @@ package io.redisreplicaset.datanode.transport.client;
 
 import java.util.concurrent.TimeUnit;
 
-/// Limits concurrent proxy connection attempts to the master, and how long the other clients wait.
+/// This node opens one connection to the master for each client that it forwards. This class limits how many are being
+/// opened at once, and how long a client waits for its turn.
 ///
-/// Pure; all times are monotonic.
+/// It does no I/O. All times are monotonic.
 final class ProxyConnectQueue {
-    /// How long a client waits for a master: longer than an election takes, and than most clients wait for a reply.
+    /// A client gets -MASTERDOWN after waiting this long for a master. An election takes less time, and most
+    /// clients would have timed out by then anyway.
     static final long NO_MASTER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// The maximum wait of a queued client while the master is still accepting others.
+    /// The longest that a client waits for its turn to be forwarded to the master, even if the queue keeps moving.
     static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /// Limits concurrent proxy connection attempts, so that the master's accept queue does not overflow.
     private static final int MAX_CONNECTING = 128;
 
-    /// Limits concurrent proxy TLS handshakes. More would delay each other on both nodes until all time out.
+    /// The most TLS connections to the master that are being opened at once for forwarding clients. More handshakes
+    /// would slow each other down on both nodes until all time out.
     private static final int MAX_CONNECTING_WITH_TLS = 8;
 
     private int connecting;
@@ -33,7 +36,8 @@ final class ProxyConnectQueue {
         connecting += change;
     }
 
-    /// Records that the master accepted a client, which postpones -MASTERDOWN for the queued ones.
+    /// Notes that the master has accepted a forwarded client. The master is evidently up, so the -MASTERDOWN
+    /// timeout restarts for the clients that are still waiting.
     void recordProgress(long nowNanos) {
         movedNanos = nowNanos;
     }

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A proxy connection to the master for one client. It authenticates and asks the other node to accept the client as
-/// master. After that it relays bytes, parsing nothing but the [ProxyFrame] headers.
+/// The connection over which this node forwards one client to the master. It logs in and asks the master to accept the
+/// client. After that it copies bytes in both directions, and parses only the [ProxyFrame] headers.
 final class ProxyConnection extends ChannelInboundHandlerAdapter {
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
     private static final int MAX_ANSWER_BYTES = 4096;
@@ -52,7 +52,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
 
     /// Receives the proxy connection's events on the main thread. None follow [#abandon].
     interface Listener {
-        /// The master has accepted the client.
+        /// Called when the master has agreed to serve the client that this node forwards to it.
         void onAccepted();
 
         /// The master has rejected the client or is unreachable.
@@ -71,9 +71,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         void closed();
     }
 
-    /// @param announcement the command that asks the master to accept the client
-    /// @param state the serialized session, sent as the last argument; null to omit it, in which case replies are
-    ///     unframed
+    /// @param announcement the command that asks the master to serve the forwarded client
+    /// @param state the client's serialized connection state, sent as that command's last argument. It is null for
+    ///     a master of an older release, which sends plain replies without frame headers
     ProxyConnection(
             MasterPort port,
             List<String> announcement,
@@ -116,7 +116,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         ChannelActions.onFailure(opening, () -> failed("no connection"));
     }
 
-    /// The time that this connection has waited for local TLS handshake computation.
+    /// How long this node has taken to compute its side of the connection's TLS handshake, including the wait for a
+    /// worker thread.
     long computingNanos() {
         TlsInboundThrottle intake = channel == null ? null : channel.pipeline().get(TlsInboundThrottle.class);
         return intake == null ? 0 : intake.computingNanos() - computedAheadNanos;
@@ -180,8 +181,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void takeAnswer(ChannelHandlerContext ctx, ByteBuf bytes) {
-        // Consume the master's handshake replies one line at a time, because data for the client may follow in the same
-        // buffer.
+        // Read the master's login replies one line at a time. The same buffer may already hold replies for the client,
+        // which must not be consumed here.
         int lineBytes = bytes.bytesBefore((byte) '\n') + 1;
         byte[] arrived = new byte[lineBytes > 0 ? lineBytes : bytes.readableBytes()];
         bytes.readBytes(arrived);
@@ -199,8 +200,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// @param proof this node's login command; empty if the peer failed to prove its membership, in which case nothing
-    ///     more is sent
+    /// Logs in to the master, and asks it to serve the forwarded client.
+    ///
+    /// @param proof this node's login command. It is empty if the other node failed to prove that it belongs to
+    ///     this replica set, and nothing is sent then
     private void proveAndAsk(ChannelHandlerContext ctx, Optional<List<String>> proof) {
         if (proof.isEmpty()) {
             failed("the peer failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
@@ -226,8 +229,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         ChannelFuture _ = open.write(copyIfSmall(bytes), open.voidPromise());
     }
 
-    /// Copies small slices to the heap. Queued for a slow reader, a slice would pin its whole read buffer while only
-    /// its own size is accounted for.
+    /// Copies a small slice of a read buffer to the heap. Otherwise the slice would keep the whole buffer allocated
+    /// while it waits for a slow receiver, and memory limits would count only the slice.
     private static ByteBuf copyIfSmall(ByteBuf bytes) {
         if (!bytes.isDirect() || bytes.readableBytes() >= MainEventLoop.READ_BYTES / 2) {
             return bytes;

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// A client's query buffer: an incomplete request, or requests queued behind a blocked one. All of it counts against
 /// the [QueryBufferBudget].
 final class QueryBuffer {
-    /// Up to this size, a request's declared length is allocated at once. A larger request's buffer grows as data
-    /// arrives.
+    /// If a request announces a length up to this, its whole buffer is allocated at once. A larger request's buffer
+    /// grows as the data arrives.
     private static final int MAX_PREALLOCATED_BYTES = 4 * 1024 * 1024;
 
-    /// The buffer grows in large steps, because each one costs a copy and leaves a garbage array.
+    /// The query buffer grows by up to this factor at a time. The factor is large because each resize copies the
+    /// data and leaves the old array for the GC.
     private static final long GROWTH_FACTOR = 8;
 
     /// The heap overhead of a parsed argument until its command ends. An empty argument takes only 6 bytes on the wire.
@@ -27,7 +28,8 @@ final class QueryBuffer {
     private static final int LONG_REQUEST_BYTES = 256 * 1024;
 
     interface Sender {
-        /// Whether the client may buffer `bytes` more. If not, this disconnects it.
+        /// Whether there is memory to buffer `bytes` more of the client's input. If there is not, the client is
+        /// disconnected.
         boolean mayBuffer(long bytes, boolean isSmall);
     }
 
@@ -60,8 +62,8 @@ final class QueryBuffer {
         return (int) Math.min(Integer.MAX_VALUE, pendingLength + parser.offHeapBytes() - parser.unfilledOffHeapBytes());
     }
 
-    /// Moves input into the off-heap buffer of the large argument that is being received, bypassing the query
-    /// buffer.
+    /// A large argument is received directly into off-heap memory instead of the query buffer. This moves newly
+    /// read bytes there.
     ///
     /// @return the number of bytes moved
     int divert(ByteBuf bytes, byte[] scratch) {
@@ -72,8 +74,8 @@ final class QueryBuffer {
         return taken;
     }
 
-    /// Rebuilds the unexecuted input as the client sent it, so that a switchover can pass it to the next master.
-    /// Returns null if a part was discarded for lack of memory.
+    /// Returns the client's unexecuted requests exactly as they were sent, so that a switchover can pass them to
+    /// the new master. Returns null if part of them was dropped because memory ran out.
     @Nullable
     ByteBuf asReceived() {
         CompositeByteBuf all = Unpooled.compositeBuffer(Integer.MAX_VALUE);
@@ -107,7 +109,8 @@ final class QueryBuffer {
         }
     }
 
-    /// Discards all input. The array is not recycled, since a running request may still read it.
+    /// Discards all buffered input. The array is not returned to the pool, because a running command may still read
+    /// its arguments from it.
     void clear() {
         pendingLength = 0;
         replacePending(new byte[0]);
@@ -115,7 +118,7 @@ final class QueryBuffer {
         countArguments();
     }
 
-    /// Stores the unconsumed rest of a read. The buffer must be empty.
+    /// Stores the bytes left over from a socket read, such as an incomplete request. The query buffer must be empty.
     void keep(byte[] source, int from, int to) {
         int length = to - from;
         if (length == 0) {
@@ -145,14 +148,14 @@ final class QueryBuffer {
         pendingLength = needed;
     }
 
-    /// Chooses the new buffer size: a multiple of the old one, capped at the current request's known length. If the
-    /// memory budget is short, returns just `needed`.
+    /// Chooses the query buffer's new size. It grows several times over, but not beyond the current request's
+    /// announced length. If memory is short, it grows only to `needed`.
     private int sizeFor(int needed) {
         long missing = parser.bytesMissing(needed);
         long known = missing > 1 ? needed + missing : needed;
         if (parser.parsedBytes() > LONG_REQUEST_BYTES) {
-            // The total length of a request with many arguments is unknown. Grow by 1/4 to avoid copying it on every
-            // read.
+            // RESP does not announce the total size of a request with many arguments. Grow the buffer by 1/4, so that
+            // it is not resized on every read.
             known = Math.max(known, parser.parsedBytes() * 5L / 4);
         }
         long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, MAX_PREALLOCATED_BYTES)));
@@ -165,7 +168,8 @@ final class QueryBuffer {
         pending = next;
     }
 
-    /// Charges the per-argument overhead of an incomplete request to the memory budget.
+    /// Counts the arguments parsed so far against the memory limit for query buffers. Each argument of an
+    /// incomplete request uses some heap in addition to its bytes.
     void countArguments() {
         long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
         if (bytes <= argumentsBytes || sender.mayBuffer(bytes - argumentsBytes, bytes < MainEventLoop.READ_BYTES)) {
