@@ -193,8 +193,11 @@ public final class Invocation {
         return request.text(index);
     }
 
-/// Like [#text], but keeps bytes that are not valid UTF-8, as a password may have.
-public String losslessText(int index) { requireText(index); return request.losslessText(index); }
+    /// Like [#text], but keeps bytes that are not valid UTF-8, as a password may have.
+    public String losslessText(int index) {
+        requireText(index);
+        return request.losslessText(index);
+    }
 
     /// @throws ErrorReply the argument is too long to be read as text
     public void requireText(int index) {

@@ -85,7 +85,9 @@ public final class ConfigChanges implements ConfigControl {
                 () -> clientState.invalidations().maxKeys(env.settings().getLong(Directives.TRACKED_KEYS)),
                 Directives.TRACKED_KEYS);
         applyAndWatch(
-                () -> core.diagnostics().latency().configure(env.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS)),
+                () -> core.diagnostics()
+                        .latency()
+                        .configure(env.settings().getLong(Directives.LATENCY_THRESHOLD_MILLIS)),
                 Directives.LATENCY_THRESHOLD_MILLIS);
         applyAndWatch(
                 this::configureAccessClock,

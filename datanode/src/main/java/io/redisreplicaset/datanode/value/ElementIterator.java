@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.value;
-import java.util.function.IntSupplier;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.structure.CountedBTree;
@@ -7,6 +6,7 @@ import io.redisreplicaset.datanode.structure.ListpackReader;
 import io.redisreplicaset.datanode.structure.TableIterator;
 import io.redisreplicaset.datanode.structure.TreeIterator;
 import io.redisreplicaset.datanode.text.DecimalText;
+import java.util.function.IntSupplier;
 
 /// Iterates over a collection's elements in live or snapshot data, which must not change meanwhile. Starts before the
 /// first element. Lists are in list order, sorted sets in score order, and hash fields with a TTL in expiry order.
@@ -176,25 +176,50 @@ public abstract class ElementIterator {
 
     private static final class Records extends ElementIterator {
         private final DataReader data;
-        private final long size; private final IntSupplier references; private long visited;
+        private final long size;
+        private final IntSupplier references;
+        private long visited;
         private long record;
 
-/// @param references supplies the reference of each element in turn; called at most `size` times
-private Records(DataReader data, long size, IntSupplier references) { this.data = data; this.size = size; this.references = references; }
+        /// @param references supplies the reference of each element in turn; called at most `size` times
+        private Records(DataReader data, long size, IntSupplier references) {
+            this.data = data;
+            this.size = size;
+            this.references = references;
+        }
 
-static Records ofTable(DataReader data, int table) { TableIterator records = new TableIterator(data, table); return new Records(data, records.size(), records::next); }
+        static Records ofTable(DataReader data, int table) {
+            TableIterator records = new TableIterator(data, table);
+            return new Records(data, records.size(), records::next);
+        }
 
-static Records ofTree(DataReader data, int tree) { TreeIterator entries = CountedBTree.iterator(data, tree); return new Records(data, entries.size(), () -> entries.next() ? entries.record() : 0); }
+        static Records ofTree(DataReader data, int tree) {
+            TreeIterator entries = CountedBTree.iterator(data, tree);
+            return new Records(data, entries.size(), () -> entries.next() ? entries.record() : 0);
+        }
 
-static Records ofExpiringHash(DataReader data, int root) { int tree = ExpiringFields.treeOf(data, root); if (tree == 0) { return ofTable(data, ExpiringFields.of(data, root)); }
-TreeIterator withTtl = CountedBTree.iterator(data, tree); TableIterator all = new TableIterator(data, ExpiringFields.of(data, root));
-return new Records(data, all.size(), () -> withTtl.next() ? withTtl.record() : nextWithoutTtl(data, all)); }
+        static Records ofExpiringHash(DataReader data, int root) {
+            int tree = ExpiringFields.treeOf(data, root);
+            if (tree == 0) {
+                return ofTable(data, ExpiringFields.of(data, root));
+            }
+            TreeIterator withTtl = CountedBTree.iterator(data, tree);
+            TableIterator all = new TableIterator(data, ExpiringFields.of(data, root));
+            return new Records(data, all.size(), () -> withTtl.next() ? withTtl.record() : nextWithoutTtl(data, all));
+        }
 
-private static int nextWithoutTtl(DataReader data, TableIterator fields) { int field = fields.next(); while (field != 0 && ElementRecord.time(data, data.at(field)) != HashValue.NO_TTL) { field = fields.next(); } return field; }
+        private static int nextWithoutTtl(DataReader data, TableIterator fields) {
+            int field = fields.next();
+            while (field != 0 && ElementRecord.time(data, data.at(field)) != HashValue.NO_TTL) {
+                field = fields.next();
+            }
+            return field;
+        }
 
         @Override
         public long size() {
-            return size; }
+            return size;
+        }
 
         @Override
         public boolean next() {

@@ -51,8 +51,10 @@ final class ExpiringFields {
         return data.getInt(data.at(root) + FIELDS);
     }
 
-/// Returns the reference of the tree that orders the fields of a large hash by expiry, or 0 if it has none.
-static int treeOf(DataReader data, int root) { return data.getInt(data.at(root) + TREE); }
+    /// Returns the reference of the tree that orders the fields of a large hash by expiry, or 0 if it has none.
+    static int treeOf(DataReader data, int root) {
+        return data.getInt(data.at(root) + TREE);
+    }
 
     /// Returns this hash's position in its database's array of hashes with field TTLs, which active expiry samples.
     static int indexSlot(Memory memory, int root) {

@@ -116,7 +116,8 @@ public final class SetValue extends CollectionValue {
         }
         memory.free(numbers.reference());
         updateRoot(Encoding.SHORT_SET, listpack.reference());
-        if ((next > MAX_LISTPACK_VALUE_BYTES || listpack.size() >= MAX_LISTPACK_ENTRIES) && reserveForConversion(listpack)) {
+        if ((next > MAX_LISTPACK_VALUE_BYTES || listpack.size() >= MAX_LISTPACK_ENTRIES)
+                && reserveForConversion(listpack)) {
             becomeTable();
         }
     }

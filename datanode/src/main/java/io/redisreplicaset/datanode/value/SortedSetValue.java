@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.value;
-import io.redisreplicaset.datanode.memory.DataReader;
 
+import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.Listpack;
@@ -57,7 +57,9 @@ public final class SortedSetValue extends CollectionValue {
         return memory.getInt(memory.at(root));
     }
 
-static int treeOf(DataReader data, int root) { return data.getInt(data.at(root) + TREE); }
+    static int treeOf(DataReader data, int root) {
+        return data.getInt(data.at(root) + TREE);
+    }
 
     private CountedBTree tree() {
         return new CountedBTree(memory, treeOf(memory, root()));

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import org.junit.jupiter.api.Test;
 
 /// Tests the additions since Redis 7.0 that a transcript cannot show: they depend on time, or differ from Redis.
@@ -28,13 +28,22 @@ final class LaterCommandsTest {
         assertThat(node.replica().client().send("XINFO GROUPS s")).contains("\"entries-read\", :2, \"lag\", :1");
     }
 
-@Test void the_largest_entries_read_counter_still_replicates() { client.sendPipeline("XADD s 1 f v", "XGROUP CREATE s g 0 ENTRIESREAD " + Long.MAX_VALUE, "XREADGROUP GROUP g c STREAMS s >");
+    @Test
+    void the_largest_entries_read_counter_still_replicates() {
+        client.sendPipeline(
+                "XADD s 1 f v",
+                "XGROUP CREATE s g 0 ENTRIESREAD " + Long.MAX_VALUE,
+                "XREADGROUP GROUP g c STREAMS s >");
 
-assertThat(node.replica().client().send("XINFO GROUPS s")).contains(":" + Long.MAX_VALUE); }
+        assertThat(node.replica().client().send("XINFO GROUPS s")).contains(":" + Long.MAX_VALUE);
+    }
 
-@Test void an_idempotent_add_counts_as_unsupported() { String error = client.send("XADD s IDMPAUTO p * f v").substring(1);
+    @Test
+    void an_idempotent_add_counts_as_unsupported() {
+        String error = client.send("XADD s IDMPAUTO p * f v").substring(1);
 
-assertThat(new UnappliedCommand("xadd", error).isUnsupported()).isTrue(); }
+        assertThat(new UnappliedCommand("xadd", error).isUnsupported()).isTrue();
+    }
 
     @Test
     void claim_delivers_the_longest_idle_entries_first_and_then_new_ones() {

@@ -1,14 +1,14 @@
 package io.redisreplicaset.operator.api;
-import java.util.function.Consumer;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The result of parsing a `RedisReplicaSet` YAML file without an API server.
 ///
 /// Rejects everything that `kubectl apply` would reject, and also unknown fields, which are probably typos.
 public sealed interface Manifest {
-/// A valid manifest, with defaults applied.
-record Accepted(RedisReplicaSet set) implements Manifest {}
+    /// A valid manifest, with defaults applied.
+    record Accepted(RedisReplicaSet set) implements Manifest {}
 
     /// An invalid manifest, with at least one validation error.
     record Refused(List<Problem> problems) implements Manifest {
@@ -19,8 +19,11 @@ record Accepted(RedisReplicaSet set) implements Manifest {}
 
     /// Parses YAML or JSON text that has exactly one `RedisReplicaSet` among its documents and list items.
     static Manifest read(String yaml) {
-        return read(yaml, _ -> {}); }
+        return read(yaml, _ -> {});
+    }
 
-/// Like [#read(String)], and passes each other object of the file to `leftOut`, as `Kind/name`.
-static Manifest read(String yaml, Consumer<String> leftOut) { return new ManifestReader().read(yaml, leftOut); }
+    /// Like [#read(String)], and passes each other object of the file to `leftOut`, as `Kind/name`.
+    static Manifest read(String yaml, Consumer<String> leftOut) {
+        return new ManifestReader().read(yaml, leftOut);
+    }
 }

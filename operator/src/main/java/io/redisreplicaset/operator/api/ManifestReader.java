@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.api;
-import java.util.function.Consumer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import io.redisreplicaset.operator.api.SpecReader.UnknownField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Parses one manifest file and collects its validation errors.
 final class ManifestReader {
@@ -24,7 +24,10 @@ final class ManifestReader {
         try {
             List<JsonNode> objects = ManifestObjects.read(yaml);
             JsonNode set = onlySet(objects);
-            List<JsonNode> others = objects.stream().filter(object -> !object.equals(set)).toList(); names(others).forEach(leftOut); return validate(set, others);
+            List<JsonNode> others =
+                    objects.stream().filter(object -> !object.equals(set)).toList();
+            names(others).forEach(leftOut);
+            return validate(set, others);
         } catch (ManifestException unreadable) {
             return new Manifest.Refused(List.of(unreadable.problem()));
         }

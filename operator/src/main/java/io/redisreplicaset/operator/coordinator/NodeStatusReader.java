@@ -73,7 +73,8 @@ final class NodeStatusReader {
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
                         roundDown(map.integer("savedPercent", 100)),
-                        new DiskSpace(map.integer("diskBytes", 0), Math.clamp(map.integer("diskUsedPercent", 0), 0, 100))),
+                        new DiskSpace(
+                                map.integer("diskBytes", 0), Math.clamp(map.integer("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
                 (int) map.integer("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of(),

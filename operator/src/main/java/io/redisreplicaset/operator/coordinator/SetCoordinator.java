@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,7 +51,7 @@ public final class SetCoordinator implements AutoCloseable {
 
     private static final Duration DRAIN_POLL = Duration.ofMillis(10);
 
-private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
 
     private final SetRuntime runtime;
     private final InstantSource clock;
@@ -377,12 +376,27 @@ private static final Logger LOG = LoggerFactory.getLogger(SetCoordinator.class);
         wakeup.wake();
     }
 
-/// Waits until the election in progress and its requests have ended, or until the deadline. Call it at shutdown, after [#drain].
-public void awaitDrained(Instant deadline) throws InterruptedException { while (!isClosed && clock.instant().isBefore(deadline)) {
-if (stepping.tryLock()) { try { if (isDrained() && actions.isIdle()) { return; } } finally { stepping.unlock(); } }
-Thread.sleep(DRAIN_POLL); } }
+    /// Waits until the election in progress and its requests have ended, or until the deadline. Call it at shutdown,
+    /// after
+    /// [#drain].
+    public void awaitDrained(Instant deadline) throws InterruptedException {
+        while (!isClosed && clock.instant().isBefore(deadline)) {
+            if (stepping.tryLock()) {
+                try {
+                    if (isDrained() && actions.isIdle()) {
+                        return;
+                    }
+                } finally {
+                    stepping.unlock();
+                }
+            }
+            Thread.sleep(DRAIN_POLL);
+        }
+    }
 
-private boolean isDrained() { return isDraining && record.attempt().filter(memory::owns).isEmpty(); }
+    private boolean isDrained() {
+        return isDraining && record.attempt().filter(memory::owns).isEmpty();
+    }
 
     /// Callable from any thread. Stops the loop immediately, even during a failover: it is safe to stop after any step.
     @Override

@@ -68,7 +68,8 @@ final class LocalDirectory implements AutoCloseable {
         if (!Files.exists(file)) {
             Path temporary = file.resolveSibling("password.new");
             Files.deleteIfExists(temporary);
-            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(temporary, NodeSecret.generate(new SecureRandom()) + "\n");
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         }

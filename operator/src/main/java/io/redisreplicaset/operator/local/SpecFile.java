@@ -89,7 +89,8 @@ final class SpecFile {
         if (!content.isThere()) {
             return new Reading.Refused(content.text());
         }
-        List<String> leftOut = new ArrayList<>(); return switch (Manifest.read(content.text(), leftOut::add)) {
+        List<String> leftOut = new ArrayList<>();
+        return switch (Manifest.read(content.text(), leftOut::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
             case Manifest.Accepted(RedisReplicaSet set) -> validate(set, leftOut);

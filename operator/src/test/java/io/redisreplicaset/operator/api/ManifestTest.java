@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.api;
-import java.util.ArrayList;
-import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ManifestTest {
@@ -94,7 +94,7 @@ final class ManifestTest {
     @Test
     void a_set_with_aliases_is_found_in_a_list() {
         List<String> leftOut = new ArrayList<>();
-Manifest manifest = Manifest.read("""
+        Manifest manifest = Manifest.read("""
                 apiVersion: v1
                 kind: List
                 items:

@@ -55,7 +55,10 @@ public final class CommandFailures {
         if (failed.isMessage()) {
             return 0;
         }
-        if (failed.isUnsupported() || failed.lackedMemory()) { return 3; } return failed.isDivergence() ? 1 : 2;
+        if (failed.isUnsupported() || failed.lackedMemory()) {
+            return 3;
+        }
+        return failed.isDivergence() ? 1 : 2;
     }
 
     /// Replies with an error to a rejected request, and makes any open transaction abort.

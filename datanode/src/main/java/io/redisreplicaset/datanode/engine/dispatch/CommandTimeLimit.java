@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.command.spec.CommandFlag;
 
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.port.Clock;
@@ -63,15 +63,19 @@ public final class CommandTimeLimit {
     /// Fails the remaining reads of a transaction that has used up the time limit. Its writes still run.
     ///
     /// @throws ErrorReply the read must not run
-    void beforeQueuedRead(Invocation exec, Invocation in) { boolean isAtFault = TimeUnit.NANOSECONDS.toMillis(in.nowNanos() - exec.nowNanos()) >= limitMillis / 2; if (isAtFault && appliesTo(in) && busy.absentMillis(in.nowNanos()) >= limitMillis) {
+    void beforeQueuedRead(Invocation exec, Invocation in) {
+        boolean isAtFault = TimeUnit.NANOSECONDS.toMillis(in.nowNanos() - exec.nowNanos()) >= limitMillis / 2;
+        if (isAtFault && appliesTo(in) && busy.absentMillis(in.nowNanos()) >= limitMillis) {
             throw killed("its transaction reached replicaset-busy-timeout");
         }
     }
 
     /// Commands from the replication stream or the AOF must run to completion. So must a write in a transaction or
-/// script, because the commands after it rely on its result.
+    /// script, because the commands after it rely on its result.
     private boolean appliesTo(Invocation in) {
-        return isMember && !in.client().isUpstream() && !(in.isInTransaction() && in.spec().has(CommandFlag.WRITE));
+        return isMember
+                && !in.client().isUpstream()
+                && !(in.isInTransaction() && in.spec().has(CommandFlag.WRITE));
     }
 
     private void check(Invocation in, long nowNanos) {

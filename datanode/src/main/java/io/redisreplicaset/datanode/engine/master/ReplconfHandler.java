@@ -86,11 +86,13 @@ public final class ReplconfHandler {
         for (int i = 1; i < in.count(); i += 2) {
             switch (Option.at(in, i)) {
                 case LISTENING_PORT ->
-                    peer.listeningPort = (int) in.longArgument(i + 1, 0, 65535, "ERR value is not an integer or out of range");
+                    peer.listeningPort =
+                            (int) in.longArgument(i + 1, 0, 65535, "ERR value is not an integer or out of range");
                 case IP_ADDRESS -> peer.announcedAddress = address(in, i + 1);
                 case CAPA -> capability(in, i + 1, peer);
                 case RDB_ONLY ->
-                    peer.wantsSnapshotOnly = in.longArgument(i + 1, 0, 1, "ERR value is not an integer or out of range") == 1;
+                    peer.wantsSnapshotOnly =
+                            in.longArgument(i + 1, 0, 1, "ERR value is not an integer or out of range") == 1;
                 case RDB_FILTER_ONLY -> filter(in.text(i + 1), peer);
                 case ACK -> {
                     ack(in, i, peer, effects);

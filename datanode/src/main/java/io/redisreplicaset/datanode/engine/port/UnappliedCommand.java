@@ -31,7 +31,8 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
             "ERR unknown",
             "ERR syntax error",
             "ERR wrong number of arguments",
-            "ERR Invalid stream ID", "ERR XADD with IDMP",
+            "ERR Invalid stream ID",
+            "ERR XADD with IDMP",
             "ERR DUMP payload",
             "ERR Bad data format",
             "ERR DB index");

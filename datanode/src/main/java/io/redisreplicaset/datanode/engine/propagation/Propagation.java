@@ -88,14 +88,12 @@ public final class Propagation {
     public void gather(Invocation in) {
         boolean isOwn = !in.client().isUpstream();
         boolean toStream = isOwn && !skipsReplicas && isOpen();
-        boolean toAof =
-                aofBuffer.takesChanges() && !skipsAof && !in.spec().has(CommandFlag.PUBSUB);
+        boolean toAof = aofBuffer.takesChanges() && !skipsAof && !in.spec().has(CommandFlag.PUBSUB);
         if (!toStream && !toAof) {
             return;
         }
         int database = in.database().index();
-        List<Rewrite> instead =
-                toStream && toAof ? shared(in) : in.changes().replacements();
+        List<Rewrite> instead = toStream && toAof ? shared(in) : in.changes().replacements();
         for (int i = 0; i < instead.size(); i++) {
             if (toStream) {
                 select(database);

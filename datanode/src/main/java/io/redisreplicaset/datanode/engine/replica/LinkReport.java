@@ -9,7 +9,13 @@ import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 /// @param unreachableMillis like `downMillis`, but since the last interrupted full sync if that was later
 /// @param failure describes replicated data that this node could not apply; see [UpstreamLink#failure]
 /// @param stalledMillis see [StreamStall]; 0 for no stall
-public record LinkReport(String status, long downMillis, long unreachableMillis, String failure, long stalledMillis, String stallReason) {
+public record LinkReport(
+        String status,
+        long downMillis,
+        long unreachableMillis,
+        String failure,
+        long stalledMillis,
+        String stallReason) {
     private static final String UP = "up";
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -31,7 +37,8 @@ public record LinkReport(String status, long downMillis, long unreachableMillis,
         }
         return new LinkReport(
                 link.state().isSync() ? "sync" : "down",
-                link.waitingNanos(nowNanos) / NANOS_PER_MILLI, link.unreachableNanos(nowNanos) / NANOS_PER_MILLI,
+                link.waitingNanos(nowNanos) / NANOS_PER_MILLI,
+                link.unreachableNanos(nowNanos) / NANOS_PER_MILLI,
                 failure,
                 stalledMillis,
                 stallReason);

@@ -8,7 +8,8 @@ import java.util.function.LongSupplier;
 ///
 /// @param offset supplies the input offset for error messages
 /// @param onComplete stores the completed stream
-public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completion onComplete) implements RdbVisitor.Stream {
+public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completion onComplete)
+        implements RdbVisitor.Stream {
     /// Called when the stream is complete.
     @FunctionalInterface
     public interface Completion {

@@ -193,8 +193,8 @@ public final class StreamReader {
                 return -1;
             }
             if (parser.request().hasOffHeap()) {
-                boolean shouldContinue =
-                        completeEnd == reportedTo || reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
+                boolean shouldContinue = completeEnd == reportedTo
+                        || reportApplied(applier, buffer, reportedTo, completeEnd - reportedTo);
                 setAside.append(buffer, completeEnd, start - completeEnd);
                 if (!shouldContinue || !passOffHeapRequest(applier, after)) {
                     reset();

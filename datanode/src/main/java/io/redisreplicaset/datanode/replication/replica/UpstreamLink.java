@@ -44,7 +44,8 @@ public final class UpstreamLink {
     private long retryAtNanos;
     private long retryDelayNanos = FIRST_RETRY_NANOS;
     private long upUntilNanos = NEVER;
-    private long followedSinceNanos; private long transferUntilNanos = NEVER;
+    private long followedSinceNanos;
+    private long transferUntilNanos = NEVER;
     private long upstreamBackAtNanos = NEVER;
 
     private final ApplyFailures failures = new ApplyFailures();
@@ -97,9 +98,12 @@ public final class UpstreamLink {
         return isConnected() ? -1 : nowNanos - (upUntilNanos == NEVER ? followedSinceNanos : upUntilNanos);
     }
 
-/// Like [#waitingNanos], but counts from the end of a full sync that the upstream interrupted. The upstream was
-/// reachable until then, so that time must not count toward a failover.
-public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNanos); return transferUntilNanos == NEVER ? waiting : Math.min(waiting, nowNanos - transferUntilNanos); }
+    /// Like [#waitingNanos], but counts from the end of a full sync that the upstream interrupted. The upstream was
+    /// reachable until then, so that time must not count toward a failover.
+    public long unreachableNanos(long nowNanos) {
+        long waiting = waitingNanos(nowNanos);
+        return transferUntilNanos == NEVER ? waiting : Math.min(waiting, nowNanos - transferUntilNanos);
+    }
 
     /// Why replicated data last failed to apply; empty if there was no failure. Callers prefix the text with "This
     /// node". It is cleared after ten minutes of healthy replication, or when this node becomes master.
@@ -278,7 +282,8 @@ public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNan
         LinkEvent lost = lostWhileLoading;
         if (lost != null) {
             // The connection closed during loading. The loaded data is still a valid base for a partial sync.
-            transferUntilNanos = nowNanos; lostWhileLoading = null;
+            transferUntilNanos = nowNanos;
+            lostWhileLoading = null;
             connectionLost(nowNanos);
             return;
         }
@@ -301,7 +306,8 @@ public long unreachableNanos(long nowNanos) { long waiting = waitingNanos(nowNan
                 connectionLost(nowNanos);
             }
             case RECEIVING_SNAPSHOT -> {
-                transferUntilNanos = nowNanos; actions.warn("Connection with MASTER lost in the middle of a transfer");
+                transferUntilNanos = nowNanos;
+                actions.warn("Connection with MASTER lost in the middle of a transfer");
                 actions.add(new LinkAction.DropSnapshot());
                 retryLater(nowNanos);
             }

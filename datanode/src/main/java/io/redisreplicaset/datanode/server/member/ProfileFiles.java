@@ -68,7 +68,8 @@ public final class ProfileFiles {
         disk.run(() -> {
             Path temporary = Path.of(path + ".new");
             Files.deleteIfExists(temporary);
-            Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             return Files.move(Files.writeString(temporary, text), Path.of(path), StandardCopyOption.ATOMIC_MOVE);
         });
     }

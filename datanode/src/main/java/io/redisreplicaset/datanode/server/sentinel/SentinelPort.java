@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.server.sentinel;
-import io.redisreplicaset.datanode.text.LosslessUtf8;
 
 import io.redisreplicaset.datanode.command.SidePort;
 import io.redisreplicaset.datanode.command.client.Client;
@@ -20,7 +19,7 @@ import io.redisreplicaset.datanode.sentinel.SentinelEffect;
 import io.redisreplicaset.datanode.sentinel.SentinelEmulation;
 import io.redisreplicaset.datanode.server.member.Membership;
 import io.redisreplicaset.datanode.text.Ascii;
-import java.nio.charset.StandardCharsets;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;

@@ -134,7 +134,8 @@ public final class Listeners {
         // Close obsolete listeners first: `*` cannot be bound while a specific address holds the same port.
         channels.entrySet().removeIf(each -> {
             Endpoint endpoint = each.getKey();
-            boolean isWanted = addresses.contains(endpoint.address) && endpoint.number == settings.getLong(endpoint.port);
+            boolean isWanted =
+                    addresses.contains(endpoint.address) && endpoint.number == settings.getLong(endpoint.port);
             if (!isWanted) {
                 ChannelActions.close(each.getValue());
             }

@@ -19,9 +19,14 @@ final class InstantaneousMetricsTest {
         assertThat(rates.commandsPerSecond()).isZero();
     }
 
-@Test void do_not_overflow_at_ten_gigabytes_between_two_samples() { rates.sample(0); stats.netInputBytes = 10L << 30; rates.sample(10_000 * MILLI);
+    @Test
+    void do_not_overflow_at_ten_gigabytes_between_two_samples() {
+        rates.sample(0);
+        stats.netInputBytes = 10L << 30;
+        rates.sample(10_000 * MILLI);
 
-assertThat(rates.inputKilobytesPerSecond()).isEqualTo("1048576.00"); }
+        assertThat(rates.inputKilobytesPerSecond()).isEqualTo("1048576.00");
+    }
 
     @Test
     void are_what_happened_between_the_samples() {

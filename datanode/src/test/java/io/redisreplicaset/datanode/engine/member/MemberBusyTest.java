@@ -161,13 +161,23 @@ final class MemberBusyTest {
         assertThat(keyspace.memory().usedBytes()).isEqualTo(usedBytes);
     }
 
-@Test void a_slow_write_in_a_transaction_is_not_killed() { node.promote(1); ClientUnderTest client = node.client(); client.send("MULTI");
-for (int i = 0; i < 1000; i++) { client.send("SADD s m" + i); }
-client.send("SUNIONSTORE d" + " s".repeat(300)); client.send("DEL s");
+    @Test
+    void a_slow_write_in_a_transaction_is_not_killed() {
+        node.promote(1);
+        ClientUnderTest client = node.client();
+        client.send("MULTI");
+        for (int i = 0; i < 1000; i++) {
+            client.send("SADD s m" + i);
+        }
+        client.send("SUNIONSTORE d" + " s".repeat(300));
+        client.send("DEL s");
 
-clock.nanosPerRead(1000 * MILLI); client.send("EXEC"); clock.nanosPerRead(0);
+        clock.nanosPerRead(1000 * MILLI);
+        client.send("EXEC");
+        clock.nanosPerRead(0);
 
-assertThat(node.engine.core.dataset().keyspace().size()).isOne(); }
+        assertThat(node.engine.core.dataset().keyspace().size()).isOne();
+    }
 
     @Test
     void the_reads_of_a_long_transaction_end_at_the_busy_timeout() {

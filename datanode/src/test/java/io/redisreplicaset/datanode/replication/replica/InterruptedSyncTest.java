@@ -1,15 +1,33 @@
 package io.redisreplicaset.datanode.replication.replica;
-import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+
 /// The operator counts the time for which replicas cannot reach their master as votes for a failover.
-final class InterruptedSyncTest { private static final long SECOND = 1_000_000_000L;
+final class InterruptedSyncTest {
+    private static final long SECOND = 1_000_000_000L;
 
-@Test void the_time_spent_in_a_full_sync_does_not_count_as_unreachable() {
-UpstreamLink link = LinkTrace.after("follow 10.0.0.1:6379", "opened", "line +PONG", "line +OK", "line +OK", "line +FULLRESYNC <B> 1000", "line $100", "+9000 closed");
+    @Test
+    void the_time_spent_in_a_full_sync_does_not_count_as_unreachable() {
+        UpstreamLink link = LinkTrace.after(
+                "follow 10.0.0.1:6379",
+                "opened",
+                "line +PONG",
+                "line +OK",
+                "line +OK",
+                "line +FULLRESYNC <B> 1000",
+                "line $100",
+                "+9000 closed");
 
-assertThat(link.waitingNanos(10 * SECOND)).isEqualTo(10 * SECOND); assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(SECOND); }
+        assertThat(link.waitingNanos(10 * SECOND)).isEqualTo(10 * SECOND);
+        assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(SECOND);
+    }
 
-@Test void the_time_spent_in_a_failed_handshake_counts() { UpstreamLink link = LinkTrace.after("follow 10.0.0.1:6379", "opened", "+9000 closed");
+    @Test
+    void the_time_spent_in_a_failed_handshake_counts() {
+        UpstreamLink link = LinkTrace.after("follow 10.0.0.1:6379", "opened", "+9000 closed");
 
-assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(10 * SECOND); } }
+        assertThat(link.unreachableNanos(10 * SECOND)).isEqualTo(10 * SECOND);
+    }
+}

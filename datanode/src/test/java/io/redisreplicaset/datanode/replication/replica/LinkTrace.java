@@ -43,8 +43,14 @@ final class LinkTrace {
         return run.trace;
     }
 
-/// Returns a link that has handled the events, starting at time 0.
-static UpstreamLink after(String... events) { LinkTrace run = new LinkTrace(); for (String event : events) { run.step("> " + event); } return run.link; }
+    /// Returns a link that has handled the events, starting at time 0.
+    static UpstreamLink after(String... events) {
+        LinkTrace run = new LinkTrace();
+        for (String event : events) {
+            run.step("> " + event);
+        }
+        return run.link;
+    }
 
     private void step(String line) {
         trace.add(line);

@@ -192,7 +192,9 @@ final class DumpCommands {
 
     /// Limits restored elements to `proto-max-bulk-len`, as in other commands. The replication stream is exempt.
     private static long maxElementBytes(Invocation in) {
-        return in.client().isUpstream() ? Long.MAX_VALUE : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
+        return in.client().isUpstream()
+                ? Long.MAX_VALUE
+                : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
     }
 
     private static void put(RestoredValue value, long expireAt) {

@@ -56,7 +56,10 @@ final class SetRandomCommands {
             throw ErrorReply.syntax();
         }
         if (in.count() == 3) {
-            popSome(in, in.longArgument(2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text()));
+            popSome(
+                    in,
+                    in.longArgument(
+                            2, 0, Long.MAX_VALUE, ErrorReply.notPositive().text()));
             return;
         }
         StoredKey key = in.lookupWrite(1);

@@ -82,8 +82,9 @@ final class SortedSetAlgebra {
 
     /// The parsed AGGREGATE and WITHSCORES options, and the weighted inputs.
     ///
-/// @param namesCount the request has AGGREGATE COUNT, which Redis 7.0 refuses even if a later option overrides it
-private record Options(DoubleBinaryOperator aggregate, boolean showsScores, boolean namesCount, List<Source> sources) {}
+    /// @param namesCount the request has AGGREGATE COUNT, which Redis 7.0 refuses even if overridden
+    private record Options(
+            DoubleBinaryOperator aggregate, boolean showsScores, boolean namesCount, List<Source> sources) {}
 
     static void register(CommandTable table) {
         table.add(define(
@@ -205,7 +206,8 @@ private record Options(DoubleBinaryOperator aggregate, boolean showsScores, bool
         Arrays.fill(weights, 1);
         DoubleBinaryOperator aggregate = SortedSetAlgebra::sum;
         boolean showsScores = false;
-        boolean isCounted = false; boolean namesCount = false;
+        boolean isCounted = false;
+        boolean namesCount = false;
 
         for (int i = countAt + keys + 1; i < in.count(); i++) {
             if (operation != Operation.DIFF && in.is(i, "weights") && i + keys < in.count()) {
@@ -217,7 +219,8 @@ private record Options(DoubleBinaryOperator aggregate, boolean showsScores, bool
                 }
             } else if (operation != Operation.DIFF && in.is(i, "aggregate") && i + 1 < in.count()) {
                 aggregate = aggregate(in, ++i);
-                isCounted = in.is(i, "count"); namesCount |= isCounted;
+                isCounted = in.is(i, "count");
+                namesCount |= isCounted;
             } else if (!isStored && in.is(i, "withscores")) {
                 showsScores = true;
             } else {

@@ -117,7 +117,7 @@ final class ConsumerGroupChanges {
         long read = group.read();
         if (read != GroupReader.UNKNOWN && !reader.hasTombstonesFrom(id)) {
             // Replicas refuse a negative counter, so it must not overflow.
-read = read == Long.MAX_VALUE ? read : read + 1;
+            read = read == Long.MAX_VALUE ? read : read + 1;
         } else if (reader.added() != 0) {
             read = reader.addedUpTo(id);
         }

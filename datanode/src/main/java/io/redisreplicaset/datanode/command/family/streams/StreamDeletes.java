@@ -50,7 +50,8 @@ final class StreamDeletes {
                 if (given != null && policy == null) {
                     policy = given;
                 } else if (in.is(i, "ids") && i + 1 < in.count()) {
-                    long count = in.longArgument(++i, 1, Long.MAX_VALUE, "ERR Number of IDs must be a positive integer");
+                    long count =
+                            in.longArgument(++i, 1, Long.MAX_VALUE, "ERR Number of IDs must be a positive integer");
                     StreamCommands.require(
                             count < in.count() - i, "The `numids` parameter must match the number of arguments");
                     firstId = i + 1;

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.command.family.keys;
-import io.redisreplicaset.datanode.memory.Memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -57,15 +57,21 @@ final class DumpCommandsTest {
         assertThat(client.send("OBJECT ENCODING copy")).isEqualTo(client.send("OBJECT ENCODING k"));
     }
 
-/// A full data node must be able to load its own snapshot. Ascending inserts build the most compact tree.
-@ParameterizedTest @ValueSource(strings = {"ZADD k # m#", "HSETEX k EX # FIELDS 1 f# v"}) void a_restored_value_is_no_larger_than_one_built_in_order(String command) {
-Memory memory = node.core.dataset().keyspace().memory(); long empty = memory.usedBytes();
-for (int i = 10_000; i < 15_000; i++) { client.send(command.replace("#", Integer.toString(i))); }
-long built = memory.usedBytes() - empty;
+    /// A full data node must be able to load its own snapshot. Ascending inserts build the most compact tree.
+    @ParameterizedTest
+    @ValueSource(strings = {"ZADD k # m#", "HSETEX k EX # FIELDS 1 f# v"})
+    void a_restored_value_is_no_larger_than_one_built_in_order(String command) {
+        Memory memory = node.core.dataset().keyspace().memory();
+        long empty = memory.usedBytes();
+        for (int i = 10_000; i < 15_000; i++) {
+            client.send(command.replace("#", Integer.toString(i)));
+        }
+        long built = memory.usedBytes() - empty;
 
-assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
+        assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
 
-assertThat(memory.usedBytes() - empty - built).isLessThan(built * 102 / 100); }
+        assertThat(memory.usedBytes() - empty - built).isLessThan(built * 102 / 100);
+    }
 
     /// A large value is written and read in chunks.
     @ParameterizedTest
