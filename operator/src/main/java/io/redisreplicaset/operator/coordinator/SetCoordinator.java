@@ -377,8 +377,7 @@ public final class SetCoordinator implements AutoCloseable {
     }
 
     /// Waits until the election in progress and its requests have ended, or until the deadline. Call it at shutdown,
-    /// after
-    /// [#drain].
+    /// after [#drain].
     public void awaitDrained(Instant deadline) throws InterruptedException {
         while (!isClosed && clock.instant().isBefore(deadline)) {
             if (stepping.tryLock()) {
