@@ -40,7 +40,7 @@ record IdleWindow(double writes, double reconciles, int maxReconciles, boolean i
             throws IOException, InterruptedException {
         double writes = await().atMost(UserSet.TIMEOUT)
                 .pollInterval(POLL_INTERVAL)
-                .until(() -> operator.metric(WRITES), new StableValue()::isMet);
+                .until(() -> operator.metric(WRITES), new SteadyValue()::isMet);
         double reconciles = operator.metric(RECONCILES);
         var status = set.status();
 

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.cluster;
 import org.jspecify.annotations.Nullable;
 
 /// A polling condition that is met when two consecutive samples are equal.
-final class StableValue {
+final class SteadyValue {
     private @Nullable Double last;
 
     boolean isMet(double sample) {
