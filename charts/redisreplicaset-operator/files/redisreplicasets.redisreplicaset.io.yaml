@@ -2811,7 +2811,7 @@ spec:
                 - startedAt
                 type: object
               failovers:
-                description: Number of failovers and switchovers, even to the same master.
+                description: "Number of failovers and switchovers, even to the same master."
                 format: int32
                 type: integer
               image:
