@@ -40,7 +40,7 @@ final class ArchitectureTest {
             row("value", "memory", "structure", "text"),
             row("keyspace", "buffer", "memory", "structure", "text", "value"),
             row("login", "acl"),
-            row("tls", "config", "failure"),
+            row("tls", "config", "failure", "text"),
             row("acl", "resp", "text"),
             row("replication", "buffer", "login", "resp"),
             row("membership", "replication"),
