@@ -108,7 +108,7 @@ final class ConfigCommands {
         Map<Directive<?>, String> before = new LinkedHashMap<>();
         for (int i = 2; i < in.count(); i += 2) {
             namesAndValues.add(in.text(i));
-            namesAndValues.add(in.request().losslessText(i + 1));
+            namesAndValues.add(in.losslessText(i + 1));
             Directive<?> directive = Directives.find(in.text(i));
             if (directive != null && directive.isSecret()) {
                 in.secret(i + 1);
