@@ -229,7 +229,7 @@ public final class PubSubCommands {
     private static void publish(Invocation in) {
         if (!in.client().isUpstream() && Arrays.equals(in.bytes(1), EPOCH_CHANNEL)) {
             throw new ErrorReply("ERR Channel " + HistoryMarker.CHANNEL
-                    + " is reserved for the epoch markers of a replica set. Clients cannot publish to it");
+                    + " is reserved for the epoch markers of the set. Clients cannot publish to it");
         }
         int receivers = in.pubSub().publish(in.bytes(1), in.bytes(2));
         in.propagateAnyway();
