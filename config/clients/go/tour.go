@@ -277,7 +277,7 @@ func expiry(r *redis.Client) {
 }
 
 func introspection(r *redis.Client) {
-	same(strings.Contains(get(r.Info(ctx, "server").Result()), "redis_version:7.0"), true)
+	same(strings.Contains(get(r.Info(ctx, "server").Result()), "redis_version:7.4"), true)
 	same(get(r.ConfigGet(ctx, "maxmemory-policy").Result()), map[string]string{"maxmemory-policy": "noeviction"})
 	same(get(r.Command(ctx).Result())["get"].Arity, int8(2))
 	same(len(get(r.ClientList(ctx).Result())) > 0, true)

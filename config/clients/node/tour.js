@@ -166,7 +166,7 @@ const steps = {
   },
 
   async introspection(redis) {
-    ok((await redis.info("server")).includes("redis_version:7.0"));
+    ok((await redis.info("server")).includes("redis_version:7.4"));
     same(await redis.config("GET", "maxmemory-policy"), ["maxmemory-policy", "noeviction"]);
     ok((await redis.command("COUNT")) > 200);
     const monitor = await redis.monitor();

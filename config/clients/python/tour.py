@@ -222,7 +222,7 @@ def expiry(r):
 
 
 def introspection(r):
-    same(r.info("server")["redis_version"][:3], "7.0")
+    same(r.info("server")["redis_version"][:3], "7.4")
     same(r.config_get("maxmemory-policy"), {"maxmemory-policy": "noeviction"})
     same(r.command_count() > 200, True)
     same(r.client_setname("tour"), True)

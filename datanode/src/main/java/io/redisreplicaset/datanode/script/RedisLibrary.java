@@ -70,8 +70,8 @@ final class RedisLibrary {
                 .add("LOG_VERBOSE", 1)
                 .add("LOG_NOTICE", 2)
                 .add("LOG_WARNING", MAX_LOG_LEVEL)
-                .add("REDIS_VERSION", "7.0.15")
-                .add("REDIS_VERSION_NUM", 0x0007000F);
+                .add("REDIS_VERSION", "7.4.7")
+                .add("REDIS_VERSION_NUM", 0x00070407);
     }
 
     /// Adds the stubs that old EVAL scripts may call, such as `redis.replicate_commands`. Function libraries do not

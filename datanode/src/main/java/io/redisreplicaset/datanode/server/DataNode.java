@@ -306,12 +306,13 @@ final class DataNode {
         watchdog.period(settings.getLong(Directives.WATCHDOG_MILLIS));
     }
 
-    /// Logs the startup banner. The ports must be bound by now, because Redis's test suite connects when it sees this
-    /// line.
+    /// Logs the startup banner. The ports must be bound by now, because the test suites of Redis and Valkey connect
+    /// when they see these lines.
     private void banner() {
         log.raw("rrs-node " + ServerVersion.ours() + " (speaks as Redis " + ServerVersion.REDIS_COMPATIBLE + ") Port: "
                 + settings.reportedPort() + " PID: "
                 + ProcessHandle.current().pid());
+        log.log(NodeLog.Level.NOTICE, "Server initialized");
     }
 
     /// @param renamed maps old command names to new ones; an empty new name disables the command

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command.stats;
 /// The server's version information.
 public final class ServerVersion {
     /// The version that HELLO and INFO report: the Redis release whose commands and formats this server implements.
-    public static final String REDIS_COMPATIBLE = "7.0.15";
+    public static final String REDIS_COMPATIBLE = "7.4.7";
 
     private ServerVersion() {}
 

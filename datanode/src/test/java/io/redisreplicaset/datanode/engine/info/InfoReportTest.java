@@ -83,7 +83,7 @@ final class InfoReportTest {
 
         assertThat(lines("server"))
                 .contains(
-                        "redis_version:7.0.15",
+                        "redis_version:7.4.7",
                         "redis_mode:standalone",
                         "run_id:" + node.core.diagnostics().identity().runId(),
                         "tcp_port:6379",

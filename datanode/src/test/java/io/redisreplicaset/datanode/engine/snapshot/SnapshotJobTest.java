@@ -118,7 +118,7 @@ final class SnapshotJobTest {
 
         assertThat(facts.position()).contains(position);
         assertThat(facts.marker()).contains("set-1 4 aa,bb 2 1");
-        assertThat(facts.version()).isEqualTo("7.0.15");
+        assertThat(facts.version()).isEqualTo("7.4.7");
         assertThat(facts.createdSeconds()).isEqualTo(1_700_000_001L);
     }
 

@@ -18,7 +18,7 @@ final class LolwutCommandTest {
     @Test
     void a_picture_has_the_size_that_was_asked_for_and_the_version_below_it() {
         assertThat(client.send("LOLWUT 10 3").replace("\\\\", "/"))
-                .isEqualTo("\"" + ("/".repeat(10) + "\\n").repeat(3) + "\\nRedis ver. 7.0.15\\n\"");
+                .isEqualTo("\"" + ("/".repeat(10) + "\\n").repeat(3) + "\\nRedis ver. 7.4.7\\n\"");
         assertThat(client.send("LOLWUT 1000000 1000000").length()).isLessThan(100_000);
     }
 }
