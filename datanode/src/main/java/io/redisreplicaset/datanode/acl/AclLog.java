@@ -2,8 +2,11 @@ package io.redisreplicaset.datanode.acl;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// ACL LOG: recent denials, newest first. Repeats of a denial are merged into one entry with a count.
 public final class AclLog {
@@ -49,31 +52,44 @@ public final class AclLog {
         }
     }
 
+    /// @param updatedMillis the Unix time of the latest denial
     /// @param client the CLIENT LIST line of the client that was denied most recently
-    public record Entry(Event event, long count, long unixMillis, String client) {}
+    public record Entry(long id, Event event, long count, long createdMillis, long updatedMillis, String client) {}
 
     private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Map<String, Long> totals = new HashMap<>();
+    private long nextId;
 
     /// @param maxEntries the maximum log length; the oldest entries are dropped
     public void add(Event event, long nowMillis, String client, long maxEntries) {
-        long count = 1 + removeDuplicate(event, nowMillis);
-        entries.addFirst(new Entry(event, count, nowMillis, client));
+        totals.merge(event.reason(), 1L, Long::sum);
+        Entry earlier = removeDuplicate(event, nowMillis);
+        entries.addFirst(
+                earlier == null
+                        ? new Entry(nextId++, event, 1, nowMillis, nowMillis, client)
+                        : new Entry(
+                                earlier.id(), event, earlier.count() + 1, earlier.createdMillis(), nowMillis, client));
         while (entries.size() > Math.min(maxEntries, MAX_ENTRIES)) {
             entries.removeLast();
         }
     }
 
-    /// Removes a recent entry for the same event and returns its count, or 0 if there is none.
-    private long removeDuplicate(Event event, long nowMillis) {
+    /// Removes and returns a recent entry for the same event; null if there is none.
+    private @Nullable Entry removeDuplicate(Event event, long nowMillis) {
         Iterator<Entry> newestFirst = entries.iterator();
         for (int i = 0; i < MAX_COMPARED && newestFirst.hasNext(); i++) {
             Entry entry = newestFirst.next();
-            if (entry.event().equals(event) && Math.abs(nowMillis - entry.unixMillis()) <= MERGE_WINDOW_MILLIS) {
+            if (entry.event().equals(event) && Math.abs(nowMillis - entry.updatedMillis()) <= MERGE_WINDOW_MILLIS) {
                 newestFirst.remove();
-                return entry.count();
+                return entry;
             }
         }
-        return 0;
+        return null;
+    }
+
+    /// The number of denials with this [Event#reason] since startup. As in Redis, nothing resets it.
+    public long total(String reason) {
+        return totals.getOrDefault(reason, 0L);
     }
 
     public List<Entry> newest(long count) {

@@ -1,14 +1,13 @@
 package io.redisreplicaset.datanode.acl;
 
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.BitSet;
-import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /// The commands that an ACL selector allows.
 final class CommandGrants {
@@ -22,8 +21,8 @@ final class CommandGrants {
     /// `+select|0` allows only SELECT 0.
     private final Map<Integer, Set<String>> firstArguments = new TreeMap<>();
 
-    /// The denied [OtherVersionNames] that this server lacks. They stay in saved rules, for a release that has them.
-    private final Set<String> deniedAbsent = new TreeSet<>();
+    /// The rules since the last `+@all` or `-@all`, oldest first: a lower-case name, and whether it is allowed.
+    private final Map<String, Boolean> rules = new LinkedHashMap<>();
 
     CommandGrants(KnownCommands known) {
         this.known = known;
@@ -33,22 +32,23 @@ final class CommandGrants {
     CommandGrants(CommandGrants other) {
         known = other.known;
         granted = (BitSet) other.granted.clone();
-        deniedAbsent.addAll(other.deniedAbsent);
+        rules.putAll(other.rules);
         other.firstArguments.forEach((number, words) -> firstArguments.put(number, new LinkedHashSet<>(words)));
     }
 
     void allCommands(boolean value) {
         granted.set(0, known.futureCommands().number() + 1, value);
         firstArguments.clear();
-        deniedAbsent.clear();
+        rules.clear();
     }
 
-    /// Records a rule for a command or category that this server lacks.
+    /// Records a rule for a command or category that this server lacks. A denial stays in the saved rules, for a
+    /// release that has the command.
     void absent(String name, boolean value) {
         if (value) {
-            deniedAbsent.remove(name);
+            rules.remove(name);
         } else {
-            deniedAbsent.add(name);
+            appendRule(name, false);
         }
     }
 
@@ -56,9 +56,13 @@ final class CommandGrants {
     void command(KnownCommand command, boolean value) {
         change(known.withSubcommands(command), value);
         firstArguments.remove(command.number());
+        String prefix = command.name() + "|";
+        rules.keySet().removeIf(name -> name.startsWith(prefix));
+        appendRule(command.name(), value);
     }
 
     void category(Category category, boolean value) {
+        appendRule("@" + category.word(), value);
         BitSet members = known.membersOf(category);
         members.stream().forEach(number -> {
             firstArguments.remove(number);
@@ -68,6 +72,12 @@ final class CommandGrants {
                 change(known.withSubcommands(command), value);
             }
         }
+    }
+
+    /// Appends a rule and drops an earlier one for the same name, which no longer has any effect.
+    private void appendRule(String name, boolean value) {
+        rules.remove(name);
+        rules.put(name, value);
     }
 
     private void change(BitSet commands, boolean value) {
@@ -83,10 +93,11 @@ final class CommandGrants {
         if (words.stream().noneMatch(word::equalsIgnoreCase)) {
             words.add(word);
         }
+        appendRule(command.name() + "|" + Ascii.lowerCase(word), true);
     }
 
     long heapBytes() {
-        return firstArguments.values().stream().mapToLong(RuleCost::of).sum() + RuleCost.of(deniedAbsent);
+        return firstArguments.values().stream().mapToLong(RuleCost::of).sum() + RuleCost.of(rules.keySet());
     }
 
     boolean hasAll() {
@@ -103,63 +114,11 @@ final class CommandGrants {
                 && words.stream().anyMatch(RuleText.of(request.bytes(1))::equalsIgnoreCase);
     }
 
-    /// Formats these permissions as a short list of ACL rules, such as `-@all +@read -keys`.
-    ///
-    /// The list starts with `+@all` or `-@all`. Category rules are then added as long as they improve the match.
-    /// Rules for single commands fix the remaining differences.
+    /// Formats the rules in the order in which they were given, such as `-@all +@read -keys`.
     String rules() {
-        boolean adds = !granted.get(known.futureCommands().number());
-        CommandGrants made = new CommandGrants(known);
-        made.allCommands(!adds);
-        StringBuilder rules = new StringBuilder(adds ? "-@all" : "+@all");
-        CommandGrants open = new CommandGrants(this);
-        Set<Category> unused = EnumSet.allOf(Category.class);
-        for (Category next = open.bestOf(unused, adds); next != null; next = open.bestOf(unused, adds)) {
-            unused.remove(next);
-            made.category(next, adds);
-            open.category(next, !adds);
-            rules.append(adds ? " +@" : " -@").append(next.word());
-        }
-        for (KnownCommand command : known.all()) {
-            boolean isGranted = granted.get(command.number());
-            if (isGranted != made.granted.get(command.number())) {
-                made.command(command, isGranted);
-                rules.append(isGranted ? " +" : " -").append(command.name());
-            }
-            if (!isGranted) {
-                firstArguments
-                        .getOrDefault(command.number(), Set.of())
-                        .forEach(word -> rules.append(" +")
-                                .append(command.name())
-                                .append('|')
-                                .append(word));
-            }
-        }
-        deniedAbsent.forEach(name -> rules.append(" -").append(name));
-        return rules.toString();
-    }
-
-    /// Picks the ACL category that best matches these permissions, for printing them as rules. The rule will be
-    /// `+@category` if `adds` is true, and `-@category` otherwise.
-    ///
-    /// The best category gives the fewest commands the wrong permission. Returns null if no category is right for
-    /// more than half of its commands.
-    private @Nullable Category bestOf(Set<Category> unused, boolean adds) {
-        Category best = null;
-        int minWrong = Integer.MAX_VALUE;
-        int maxRight = 0;
-        for (Category category : unused) {
-            BitSet members = (BitSet) known.membersOf(category).clone();
-            int all = members.cardinality();
-            members.and(granted);
-            int right = adds ? members.cardinality() : all - members.cardinality();
-            int wrong = all - right;
-            if (right > wrong && (wrong < minWrong || (wrong == minWrong && right > maxRight))) {
-                best = category;
-                minWrong = wrong;
-                maxRight = right;
-            }
-        }
-        return best;
+        StringBuilder text =
+                new StringBuilder(granted.get(known.futureCommands().number()) ? "+@all" : "-@all");
+        rules.forEach((name, isAllowed) -> text.append(isAllowed ? " +" : " -").append(name));
+        return text.toString();
     }
 }

@@ -17,24 +17,13 @@ import org.jspecify.annotations.Nullable;
 public final class Rules {
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-    /// The `sanitize-payload` flag. It is accepted but has no effect: RESTORE always validates its payload.
-    private enum PayloadChecks {
-        UNSPECIFIED(""),
-        SKIPPED("skip-sanitize-payload"),
-        WANTED("sanitize-payload");
-
-        private final String word;
-
-        PayloadChecks(String word) {
-            this.word = word;
-        }
-    }
-
     private final KnownCommands known;
     private final boolean allChannelsByDefault;
     private boolean isOn;
     private boolean needsNoPassword;
-    private PayloadChecks payloadChecks = PayloadChecks.UNSPECIFIED;
+
+    /// The `skip-sanitize-payload` flag. It has no effect: RESTORE always validates its payload.
+    private boolean skipsPayloadChecks;
 
     /// The SHA-256 hash of each password, in hex.
     private final Set<String> passwords = new LinkedHashSet<>();
@@ -56,7 +45,7 @@ public final class Rules {
         this.allChannelsByDefault = allChannelsByDefault;
         isOn = other.isOn;
         needsNoPassword = other.needsNoPassword;
-        payloadChecks = other.payloadChecks;
+        skipsPayloadChecks = other.skipsPayloadChecks;
         passwords.addAll(other.passwords);
         other.selectors.forEach(selector -> selectors.add(new Selector(selector)));
     }
@@ -114,8 +103,8 @@ public final class Rules {
             case "" -> {}
             case "on" -> isOn = true;
             case "off" -> isOn = false;
-            case "skip-sanitize-payload" -> payloadChecks = PayloadChecks.SKIPPED;
-            case "sanitize-payload" -> payloadChecks = PayloadChecks.WANTED;
+            case "skip-sanitize-payload" -> skipsPayloadChecks = true;
+            case "sanitize-payload" -> skipsPayloadChecks = false;
             case "nopass" -> clearPasswords(true);
             case "resetpass" -> clearPasswords(false);
             case "clearselectors" -> selectors.subList(1, selectors.size()).clear();
@@ -132,7 +121,7 @@ public final class Rules {
     private void reset() {
         clearPasswords(false);
         isOn = false;
-        payloadChecks = PayloadChecks.WANTED;
+        skipsPayloadChecks = false;
         selectors.clear();
         selectors.add(new Selector(known, allChannelsByDefault));
     }
@@ -264,9 +253,7 @@ public final class Rules {
         if (needsNoPassword) {
             flags.add("nopass");
         }
-        if (payloadChecks != PayloadChecks.UNSPECIFIED) {
-            flags.add(payloadChecks.word);
-        }
+        flags.add(skipsPayloadChecks ? "skip-sanitize-payload" : "sanitize-payload");
         return flags;
     }
 

@@ -93,10 +93,10 @@ public final class Selector {
         }
     }
 
-    /// Applies a rule of the form `%R~pattern`, `%W~pattern` or `%RW~pattern`.
+    /// Applies a rule of the form `%R~pattern`, `%W~pattern` or `%RW~pattern`. Without `~`, the pattern is empty.
     private void addKeys(String rule) throws RuleException {
-        int sign = rule.indexOf('~');
-        String letters = rule.substring(1, Math.max(1, sign)).toUpperCase(Locale.ROOT);
+        String[] parts = rule.substring(1).split("~", 2);
+        String letters = parts[0].toUpperCase(Locale.ROOT);
         KeyAccess access = switch (letters) {
             case "R" -> KeyAccess.READ;
             case "W" -> KeyAccess.WRITE;
@@ -106,7 +106,7 @@ public final class Selector {
                 throw RuleException.syntax();
             }
         };
-        addKeys(access, rule.substring(sign + 1));
+        addKeys(access, parts.length == 2 ? parts[1] : "");
     }
 
     private void addKeys(KeyAccess access, String pattern) throws RuleException {

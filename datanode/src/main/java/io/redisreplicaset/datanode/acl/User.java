@@ -86,6 +86,13 @@ public final class User {
         return internalUser == null && rules.readsEveryKey(command, request, keys);
     }
 
+    /// The message for a denial.
+    ///
+    /// @param action for example `run the 'get' command`
+    public String noPermissionTo(String action) {
+        return "User " + RuleText.forDisplay(name) + " has no permissions to " + action;
+    }
+
     /// This user's line in ACL LIST and in the ACL file: `user alice on …`.
     public String line() {
         String present = text;

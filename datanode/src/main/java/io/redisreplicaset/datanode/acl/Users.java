@@ -90,12 +90,17 @@ public final class Users {
         if (more > 0 && all > maxBytes) {
             throw tooLarge(maxBytes, all);
         }
-        if (user == null) {
-            byName.put(name, new User(name, after));
-        } else {
-            user.rules(after);
-        }
+        put(name, after);
         return before;
+    }
+
+    private void put(String name, Rules rules) {
+        User user = byName.get(name);
+        if (user == null) {
+            byName.put(name, new User(name, rules));
+        } else {
+            user.rules(rules);
+        }
     }
 
     public static RuleException tooLarge(long maxBytes, long bytes) {
@@ -154,15 +159,15 @@ public final class Users {
                 .equals(withPassword(Rules.unrestricted(commands), password).text());
     }
 
-    /// Atomically replaces all users with those of an ACL file.
+    /// Atomically replaces all users with those of an ACL file. A user that remains keeps its identity, so its
+    /// clients stay logged in.
     ///
     /// @param source the file name for error messages
     /// @throws RuleException listing all errors in the file
     public void replaceAll(String source, String text) throws RuleException {
         Map<String, Rules> read = new AclFileParser(commands, source, allChannelsByDefault.getAsBoolean()).read(text);
-        byName.clear();
-        defaultUser.rules(read.getOrDefault(DEFAULT, Rules.unrestricted(commands)));
-        byName.put(DEFAULT, defaultUser);
-        read.forEach((name, rules) -> byName.putIfAbsent(name, new User(name, rules)));
+        read.putIfAbsent(DEFAULT, Rules.unrestricted(commands));
+        byName.keySet().retainAll(read.keySet());
+        read.forEach(this::put);
     }
 }

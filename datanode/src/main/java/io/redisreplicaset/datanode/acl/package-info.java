@@ -1,4 +1,4 @@
-/// ACL users and their permissions: parses, checks and formats Redis 7.0 ACL rules. Uses neither the engine nor files.
+/// ACL users and their permissions: parses, checks and formats Redis 7.4 ACL rules. Uses neither the engine nor files.
 ///
 /// | file | responsibility |
 /// |---|---|

@@ -115,12 +115,7 @@ public final class AccessControl {
         Denial denial = denial(client.user(), spec, request);
         if (denial != null) {
             logDenial(client, client.user(), contextOf(client), denial, spec, request);
-            throw new ErrorReply("NOPERM this user has no permissions to "
-                    + switch (denial.reason()) {
-                        case COMMAND -> "run the '" + spec.name() + "' command";
-                        case KEY -> "access one of the keys used as arguments";
-                        case CHANNEL -> "access one of the channels used as arguments";
-                    });
+            throw new ErrorReply("NOPERM " + message(client.user(), denial, spec));
         }
     }
 
@@ -150,13 +145,16 @@ public final class AccessControl {
         Denial denial = denial(caller.user(), spec, request);
         if (denial != null) {
             logDenial(caller, caller.user(), AclLog.Context.SCRIPT, denial, spec, request);
-            throw new ErrorReply("ERR The user executing the script can't "
-                    + switch (denial.reason()) {
-                        case COMMAND -> "run this command or subcommand";
-                        case KEY -> "access at least one of the keys mentioned in the command arguments";
-                        case CHANNEL -> "publish to the channel mentioned in the command";
-                    });
+            throw new ErrorReply("ERR ACL failure in script: " + message(caller.user(), denial, spec));
         }
+    }
+
+    private static String message(User user, Denial denial, CommandSpec spec) {
+        return switch (denial.reason()) {
+            case COMMAND -> user.noPermissionTo("run the '" + spec.name() + "' command");
+            case KEY -> "No permissions to access a key";
+            case CHANNEL -> "No permissions to access a channel";
+        };
     }
 
     /// Why a user may not run a command; null if it may.

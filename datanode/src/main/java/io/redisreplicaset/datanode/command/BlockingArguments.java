@@ -12,8 +12,8 @@ import java.util.List;
 
 /// Parses the timeouts of blocking commands, and blocks clients on keys.
 final class BlockingArguments {
-    /// The largest accepted timeout, about 146 years. It keeps a deadline in nanoseconds from overflowing.
-    private static final double MAX_TIMEOUT_SECONDS = Long.MAX_VALUE / 2e9;
+    /// Longer timeouts are cut to this, about 146 years, so that a deadline in nanoseconds does not overflow.
+    private static final long MAX_TIMEOUT_MILLIS = Long.MAX_VALUE / 2_000_000;
 
     private BlockingArguments() {}
 
@@ -22,7 +22,10 @@ final class BlockingArguments {
         if (!in.request().isLong(index)) {
             throw new ErrorReply("ERR timeout is not an integer or out of range");
         }
-        long millis = in.request().asLong(index);
+        return checked(in, in.request().asLong(index));
+    }
+
+    private static long checked(Invocation in, long millis) {
         if (millis < 0) {
             throw new ErrorReply("ERR timeout is negative");
         }
@@ -33,18 +36,13 @@ final class BlockingArguments {
     }
 
     /// Parses a timeout argument in seconds and returns nanoseconds; 0 means no timeout.
-    static long nanosOfSeconds(Request request, int index) {
+    static long nanosOfSeconds(Invocation in, int index) {
+        Request request = in.request();
         double seconds = FloatText.parse(request.buffer(), request.offset(index), request.length(index));
         if (Double.isNaN(seconds)) {
             throw new ErrorReply("ERR timeout is not a float or out of range");
         }
-        if (seconds < 0) {
-            throw new ErrorReply("ERR timeout is negative");
-        }
-        if (seconds > MAX_TIMEOUT_SECONDS) {
-            throw new ErrorReply("ERR timeout is out of range");
-        }
-        return (long) Math.ceil(seconds * 1000) * 1_000_000;
+        return Math.min(checked(in, (long) Math.ceil(seconds * 1000)), MAX_TIMEOUT_MILLIS) * 1_000_000;
     }
 
     /// Blocks the client until one of the keys changes. Commands in a transaction or from the master must not

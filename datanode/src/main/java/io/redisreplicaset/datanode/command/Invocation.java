@@ -159,7 +159,7 @@ public final class Invocation {
         timeLimit.accept(this, steps);
     }
 
-    /// Whether the command runs inside EXEC, where it must not block.
+    /// Whether the command runs inside EXEC or a script, where it must not block.
     public boolean isInTransaction() {
         return isInTransaction;
     }
@@ -479,7 +479,7 @@ public final class Invocation {
     ///
     /// @throws ErrorReply if it is not a number, negative or too large
     public long timeoutNanos(int index) {
-        return BlockingArguments.nanosOfSeconds(request, index);
+        return BlockingArguments.nanosOfSeconds(this, index);
     }
 
     // ------------------------------------------------------------------ effects

@@ -299,8 +299,8 @@ public final class Engine {
         Client client = new Client(
                 clientState.clients().newId(), connection, env.clock().unixMillis());
         clientState.access().assignDefaultUser(client);
-        client.deliversThrough(writePath.replyGate()::deliver, dispatcher.failures()::closeForOutputLimit);
-        client.announcesThrough(writePath.replyGate()::announce);
+        client.pushes().deliversThrough(writePath.replyGate()::deliver, dispatcher.failures()::closeForOutputLimit);
+        client.pushes().announcesThrough(writePath.replyGate()::announce);
         limit.connecting(client);
         clientState.clients().add(client);
         ports.tasks().forEach(part -> part.onClientConnected(client));
@@ -346,7 +346,7 @@ public final class Engine {
                 client.outputLimit(env.settings().get(Directives.OUTPUT_LIMITS)).hardBytes());
         replies.clear();
         replies.protocol(client.protocol());
-        client.running(replies);
+        client.pushes().running(replies);
         client.interacted(dispatcher.nowMillis());
     }
 
@@ -406,7 +406,7 @@ public final class Engine {
     /// Finishes a client's batch of requests and sends the replies. They may first have to wait until enough
     /// replicas have acknowledged the writes.
     public void endBurst(Client client) {
-        client.stopped();
+        client.pushes().stopped();
         client.interacted(dispatcher.nowMillis());
         if (client.isReplica() && replies.length() > 0) {
             ReplicaStrayReply.drop(env.log(), client, replies);

@@ -14,6 +14,7 @@
 /// | [MapWriter] | writes a map and counts its fields |
 /// | [ReplyParser], [RespValue] | parses replies; one parsed reply |
 /// | [RespLimits], [RespProtocolException] | input limits; a protocol violation |
+/// | [ServerVersion] | the versions that the server reports to clients and scripts |
 @NullMarked
 package io.redisreplicaset.datanode.resp;
 

@@ -11,7 +11,9 @@ import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.LuaVm;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Prototype;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Loads function libraries and calls their functions, one at a time.
@@ -34,8 +36,8 @@ public final class FunctionEngine {
     private final LuaTable loadTimeGlobals;
     private final long ownBytes;
 
-    /// Collects the functions of the library being loaded; null at other times.
-    private @Nullable Registration registration;
+    /// The functions of the library being loaded, by lower-case name; null at other times.
+    private @Nullable Map<String, LibraryFunction> registered;
 
     /// @param watch polled periodically while a library loads or a function runs
     /// @param maxReplyBytes the maximum reply size of a command that a function calls
@@ -45,12 +47,10 @@ public final class FunctionEngine {
         runtimeGlobals = new LuaTable(machine.meter());
         moveGlobals();
         sandbox.guard(runtimeGlobals);
-        Library redis = Library.nameless(machine).add("register_function", this::register);
-        RedisLibrary.addLoadTimeApi(redis, log);
-        sandbox.guard(redis.table());
+
         loadTimeGlobals = Library.nameless(machine)
-                .add("redis", redis.table())
-                .add(RedisLibrary.VALKEY_NAME, redis.table())
+                .add("redis", loadTimeApi("redis", log))
+                .add(RedisLibrary.VALKEY_NAME, loadTimeApi(RedisLibrary.VALKEY_NAME, log))
                 .table();
         sandbox.guard(loadTimeGlobals);
         globalsMetatable = new LuaTable(machine.meter());
@@ -59,6 +59,14 @@ public final class FunctionEngine {
         sandbox.protect(machine.globals());
         sandbox.protect(loadTimeGlobals);
         ownBytes = machine.meter().charged();
+    }
+
+    private LuaTable loadTimeApi(String name, ScriptLog log) {
+        Registration registration = new Registration(name + ".register_function");
+        Library api = Library.nameless(machine).add("register_function", call -> register(call, registration));
+        RedisLibrary.addLoadTimeApi(api, log);
+        sandbox.guard(api.table());
+        return api.table();
     }
 
     private void moveGlobals() {
@@ -120,18 +128,18 @@ public final class FunctionEngine {
     }
 
     private List<LibraryFunction> registeredBy(Prototype body) {
-        Registration begun = new Registration();
-        registration = begun;
+        Map<String, LibraryFunction> functions = new LinkedHashMap<>();
+        registered = functions;
         switchGlobals(loadTimeGlobals);
         try {
             machine.run(body);
-            return begun.functions();
+            return List.copyOf(functions.values());
         } catch (ScriptKilledException _) {
             throw notRegistered("ERR FUNCTION LOAD timeout");
         } catch (LuaError error) {
             throw notRegistered(Sandbox.text(error));
         } finally {
-            registration = null;
+            registered = null;
             switchGlobals(runtimeGlobals);
             machine.reset();
         }
@@ -141,13 +149,13 @@ public final class FunctionEngine {
         return new ScriptFailure("ERR Error registering functions: " + why);
     }
 
-    private LuaValue[] register(Call call) {
-        Registration present = registration;
-        if (present == null) {
+    private LuaValue[] register(Call call, Registration registration) {
+        Map<String, LibraryFunction> functions = registered;
+        if (functions == null) {
             throw RedisLibrary.raised(call, "ERR redis.register_function can only be called on FUNCTION LOAD command");
         }
         try {
-            present.register(call);
+            registration.register(call, functions);
             return Call.nothing();
         } catch (ScriptFailure refused) {
             throw RedisLibrary.raised(call, refused.text());

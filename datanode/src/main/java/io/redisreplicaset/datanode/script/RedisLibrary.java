@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.script;
 
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import io.redisreplicaset.datanode.script.library.Library;
 import io.redisreplicaset.datanode.script.lua.Call;
 import io.redisreplicaset.datanode.script.lua.LuaBoolean;
@@ -18,7 +19,7 @@ import io.redisreplicaset.datanode.script.lua.NumberText;
 import io.redisreplicaset.datanode.text.FloatText;
 import org.jspecify.annotations.Nullable;
 
-/// The Lua `redis` table: `redis.call` and the rest of the server API for scripts.
+/// The Lua `redis` table: `redis.call` and the rest of the server API for scripts, including `os.clock`.
 final class RedisLibrary {
     /// The field that marks an error table as already counted in the error statistics.
     static final String IS_COUNTED = "ignore_error_stats_update";
@@ -61,6 +62,7 @@ final class RedisLibrary {
                 .add("REPL_ALL", REPLICATE_ALL);
         addLoadTimeApi(table, log);
         machine.globals().set(VALKEY_NAME, table.table());
+        Library.named(machine, "os").add("clock", call -> Call.result(host(call).clockSeconds()));
     }
 
     /// Adds the members of `redis` that are also available while a function library loads.
@@ -70,8 +72,8 @@ final class RedisLibrary {
                 .add("LOG_VERBOSE", 1)
                 .add("LOG_NOTICE", 2)
                 .add("LOG_WARNING", MAX_LOG_LEVEL)
-                .add("REDIS_VERSION", "7.4.7")
-                .add("REDIS_VERSION_NUM", 0x00070407);
+                .add("REDIS_VERSION", ServerVersion.REDIS_COMPATIBLE)
+                .add("REDIS_VERSION_NUM", ServerVersion.redisCompatibleNumber());
     }
 
     /// Adds the stubs that old EVAL scripts may call, such as `redis.replicate_commands`. Function libraries do not
@@ -192,6 +194,9 @@ final class RedisLibrary {
     }
 
     private static String text(double number) {
+        if (number == 0) {
+            return "0"; // also for negative zero, which integer arguments reject
+        }
         String unusual = NumberText.nonFinite(number);
         return unusual == null ? FloatText.text(number) : unusual;
     }
@@ -257,7 +262,7 @@ final class RedisLibrary {
 
     private LuaValue[] setReplication(Call call) {
         if (call.count() != 1) {
-            throw raised(call, "ERR redis.set_repl() requires two arguments.");
+            throw raised(call, "ERR redis.set_repl() requires one argument.");
         }
         long wanted = call.get(1) instanceof LuaNumber number ? number.asLong() : 0;
         if (wanted < REPLICATE_NOTHING || wanted > REPLICATE_ALL) {
@@ -275,7 +280,7 @@ final class RedisLibrary {
             throw raised(call, "ERR First argument must be a number (log level).");
         }
         if (level.asLong() < 0 || level.asLong() > MAX_LOG_LEVEL) {
-            throw raised(call, "ERR Invalid debug level.");
+            throw raised(call, "ERR Invalid log level.");
         }
         StringBuilder line = new StringBuilder();
         for (int i = 2; i <= call.count() && line.length() < MAX_LOG_BYTES; i++) {

@@ -7,34 +7,31 @@ import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the functions that a library registers during loading, through `redis.register_function` with positional or
-/// named arguments.
+/// Parses the positional or named arguments of `redis.register_function`.
 final class Registration {
-    private static final String REGISTER = "redis.register_function";
 
     /// The heap overhead per function, excluding its code.
     private static final int BYTES_PER_FUNCTION = 256;
 
-    /// Keyed by lower-case name, in registration order.
-    private final Map<String, LibraryFunction> functions = new LinkedHashMap<>();
+    private final String calledAs;
 
-    List<LibraryFunction> functions() {
-        return List.copyOf(functions.values());
+    /// @param calledAs the name for error messages: `redis.register_function`, or Valkey's alias
+    Registration(String calledAs) {
+        this.calledAs = calledAs;
     }
 
+    /// @param functions the library's functions by lower-case name, to which the new one is added
     /// @throws ScriptFailure if the arguments are invalid
-    void register(Call call) {
+    void register(Call call, Map<String, LibraryFunction> functions) {
         LibraryFunction function = switch (call.count()) {
             case 1 -> ofNamed(call.get(1), call.meter());
             case 2 -> ofTwo(call.get(1), call.get(2), call.meter());
-            default -> throw refused("wrong number of arguments to " + REGISTER);
+            default -> throw refused("wrong number of arguments to " + calledAs);
         };
         LibraryShebang.requireName(function.name());
         call.meter().charge(BYTES_PER_FUNCTION);
@@ -47,20 +44,20 @@ final class Registration {
         return new ScriptFailure("ERR " + why);
     }
 
-    private static LibraryFunction ofTwo(LuaValue name, LuaValue body, Meter meter) {
+    private LibraryFunction ofTwo(LuaValue name, LuaValue body, Meter meter) {
         LuaString text = Call.text(name);
         if (text == null) {
-            throw refused("first argument to " + REGISTER + " must be a string");
+            throw refused("first argument to " + calledAs + " must be a string");
         }
         if (!(body instanceof LuaFunction function)) {
-            throw refused("second argument to " + REGISTER + " must be a function");
+            throw refused("second argument to " + calledAs + " must be a function");
         }
         return new LibraryFunction(keptName(text, meter), null, Set.of(), function);
     }
 
-    private static LibraryFunction ofNamed(LuaValue arguments, Meter meter) {
+    private LibraryFunction ofNamed(LuaValue arguments, Meter meter) {
         if (!(arguments instanceof LuaTable table)) {
-            throw refused("calling " + REGISTER + " with a single argument is only applicable to Lua table"
+            throw refused("calling " + calledAs + " with a single argument is only applicable to Lua table"
                     + " (representing named arguments).");
         }
         LuaString name = null;
@@ -74,14 +71,14 @@ final class Registration {
                 case "description" -> description = text("description", value);
                 case "callback" -> body = function(value);
                 case "flags" -> flags = flags(value);
-                default -> throw refused("unknown argument given to " + REGISTER);
+                default -> throw refused("unknown argument given to " + calledAs);
             }
         }
         if (name == null) {
-            throw refused(REGISTER + " must get a function name argument");
+            throw refused(calledAs + " must get a function name argument");
         }
         if (body == null) {
-            throw refused(REGISTER + " must get a callback argument");
+            throw refused(calledAs + " must get a callback argument");
         }
         return new LibraryFunction(keptName(name, meter), description, flags, body);
     }
@@ -93,32 +90,32 @@ final class Registration {
         return name.latin();
     }
 
-    private static String argumentName(LuaValue key) {
+    private String argumentName(LuaValue key) {
         LuaString name = Call.text(key);
         if (name == null) {
-            throw refused("named argument key given to " + REGISTER + " is not a string");
+            throw refused("named argument key given to " + calledAs + " is not a string");
         }
         return name.excerpt().toLowerCase(Locale.ROOT);
     }
 
-    private static LuaString text(String argument, LuaValue value) {
+    private LuaString text(String argument, LuaValue value) {
         LuaString text = Call.text(value);
         if (text == null) {
-            throw refused(argument + " argument given to " + REGISTER + " must be a string");
+            throw refused(argument + " argument given to " + calledAs + " must be a string");
         }
         return text;
     }
 
-    private static LuaFunction function(LuaValue value) {
+    private LuaFunction function(LuaValue value) {
         if (value instanceof LuaFunction function) {
             return function;
         }
-        throw refused("callback argument given to " + REGISTER + " must be a function");
+        throw refused("callback argument given to " + calledAs + " must be a function");
     }
 
-    private static Set<ScriptFlag> flags(LuaValue value) {
+    private Set<ScriptFlag> flags(LuaValue value) {
         if (!(value instanceof LuaTable names)) {
-            throw refused("flags argument to " + REGISTER + " must be a table representing function flags");
+            throw refused("flags argument to " + calledAs + " must be a table representing function flags");
         }
         Set<ScriptFlag> flags = EnumSet.noneOf(ScriptFlag.class);
         for (int i = 1; !names.get(i).isNil(); i++) {

@@ -119,9 +119,7 @@ final class Sandbox {
     static String text(LuaError error) {
         if (error.value() instanceof LuaTable table) {
             LuaString given = Call.text(table.get(ERROR_FIELD));
-            return given == null
-                    ? "ERR the script failed with a table that has no field 'err'"
-                    : LuaString.decoded(given.excerpt());
+            return given == null ? "ERR unknown error" : LuaString.decoded(given.excerpt());
         }
         return "ERR " + LuaString.decoded(RedisLibrary.shown(error.value()));
     }

@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.Prototype;
 import java.util.Set;
 
 /// A compiled EVAL script.
 ///
 /// @param digest the SHA-1 of the source, as 40 hex digits
-/// @param sourceBytes the length of the source
 /// @param isDeclared whether it has a shebang line, which declares its flags
-public record Script(String digest, Prototype body, int sourceBytes, boolean isDeclared, Set<ScriptFlag> flags)
+public record Script(String digest, Prototype body, LuaString source, boolean isDeclared, Set<ScriptFlag> flags)
         implements ScriptCode {
-    /// The estimated heap bytes of compiled code per byte of source.
+    /// The estimated heap bytes of a cached script per byte of source.
     private static final int BYTES_PER_SOURCE_BYTE = 24;
 
     private static final int BYTES_PER_SCRIPT = 1024;

@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.script;
 
 import io.redisreplicaset.datanode.text.Ascii;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// The LRU cache of compiled scripts for EVALSHA.
@@ -11,57 +10,55 @@ import org.jspecify.annotations.Nullable;
 /// It is bounded because clients that embed arguments in the source send a new script with every EVAL. Scripts that
 /// came only from EVAL are evicted before those from SCRIPT LOAD.
 public final class ScriptCache {
-    private record CachedScript(Script script, boolean isLoaded) {
-        long bytes() {
-            return Script.keptBytes(script.sourceBytes());
-        }
-    }
+    /// The limit on scripts that came only from EVAL, as in Redis.
+    private static final int MAX_EVALUATED = 500;
 
-    private final Map<String, CachedScript> scripts = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, Script> evaluated = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, Script> loaded = new LinkedHashMap<>(16, 0.75f, true);
     private final long maxBytes;
+    private final Runnable onEviction;
     private long bytes;
 
     /// @param maxBytes the heap limit for all cached scripts together
-    public ScriptCache(long maxBytes) {
+    public ScriptCache(long maxBytes, Runnable onEviction) {
         this.maxBytes = maxBytes;
+        this.onEviction = onEviction;
     }
 
     /// Returns the script, or null if it was never cached or has been evicted.
     public @Nullable Script find(String digest) {
-        CachedScript kept = scripts.get(Ascii.lowerCase(digest));
-        return kept == null ? null : kept.script;
+        String key = Ascii.lowerCase(digest);
+        Script script = loaded.get(key);
+        return script == null ? evaluated.get(key) : script;
     }
 
     /// Caches a script. A script that is too large for the cache can still run.
     ///
     /// @param isLoaded whether it came from SCRIPT LOAD, in which case it is evicted last
     public void add(Script script, boolean isLoaded) {
-        CachedScript before = scripts.get(script.digest());
-        if (before != null && (before.isLoaded || !isLoaded)) {
+        if (loaded.get(script.digest()) != null) {
             return;
         }
-        CachedScript added = new CachedScript(script, isLoaded);
-        if (before == null) {
-            bytes += added.bytes();
+        if (evaluated.remove(script.digest()) == null) {
+            bytes += bytesOf(script);
         }
-        scripts.put(script.digest(), added);
-        evict(false);
-        evict(true);
+        (isLoaded ? loaded : evaluated).put(script.digest(), script);
+        while (bytes > maxBytes || evaluated.size() > MAX_EVALUATED) {
+            evictOldest(evaluated.isEmpty() ? loaded : evaluated);
+        }
     }
 
-    private void evict(boolean alsoLoaded) {
-        Iterator<CachedScript> oldest = scripts.values().iterator();
-        while (bytes > maxBytes && oldest.hasNext()) {
-            CachedScript some = oldest.next();
-            if (alsoLoaded || !some.isLoaded) {
-                bytes -= some.bytes();
-                oldest.remove();
-            }
-        }
+    private void evictOldest(SequencedMap<String, Script> scripts) {
+        bytes -= bytesOf(scripts.pollFirstEntry().getValue());
+        onEviction.run();
+    }
+
+    private static long bytesOf(Script script) {
+        return Script.keptBytes(script.source().length());
     }
 
     public int size() {
-        return scripts.size();
+        return evaluated.size() + loaded.size();
     }
 
     public long bytes() {
@@ -69,7 +66,8 @@ public final class ScriptCache {
     }
 
     public void clear() {
-        scripts.clear();
+        evaluated.clear();
+        loaded.clear();
         bytes = 0;
     }
 }

@@ -69,7 +69,7 @@ public final class ScriptEngine {
         try {
             machine.meter().charge(Prototype.BYTES_PER_SOURCE_BYTE * source.length);
             Prototype body = Prototype.compile(new LuaString(shebang.body()), CHUNK);
-            return new Script(digest(source), body, source.length, shebang.isPresent(), shebang.flags());
+            return new Script(digest(source), body, new LuaString(source), shebang.isPresent(), shebang.flags());
         } catch (LuaError refused) {
             throw new ScriptFailure("ERR Error compiling script (new function): " + refused.getMessage());
         }

@@ -22,4 +22,9 @@ public interface ScriptHost {
 
     /// Sets whether the script's subsequent writes are propagated to replicas and to the AOF.
     void replicates(boolean toReplicas, boolean toFile);
+
+    /// The value of `os.clock()`: monotonic seconds since the server started; 0 for a host without a clock.
+    default double clockSeconds() {
+        return 0;
+    }
 }

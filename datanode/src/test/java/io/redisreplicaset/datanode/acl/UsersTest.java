@@ -40,9 +40,9 @@ final class UsersTest {
     @Test
     void the_default_user_may_do_all_and_a_new_one_nothing() throws RuleException {
         assertThat(users.defaultUser().isUnrestricted()).isTrue();
-        assertThat(users.defaultUser().line()).isEqualTo("user default on nopass ~* &* +@all");
+        assertThat(users.defaultUser().line()).isEqualTo("user default on nopass sanitize-payload ~* &* +@all");
         assertThat(user().isUnrestricted()).isFalse();
-        assertThat(user().line()).isEqualTo("user ann off resetchannels -@all");
+        assertThat(user().line()).isEqualTo("user ann off sanitize-payload resetchannels -@all");
     }
 
     @Test

@@ -314,11 +314,11 @@ final class EngineTest {
     }
 
     @Test
-    void a_message_to_oneself_keeps_its_place_among_the_replies() {
+    void a_message_to_oneself_follows_the_reply_of_publish() {
         client.send("HELLO 3");
 
         assertThat(client.sendPipeline("SUBSCRIBE c", "PUBLISH c m", "PING"))
-                .isEqualTo(">[\"subscribe\", \"c\", :1]\n>[\"message\", \"c\", \"m\"]\n:1\n+PONG");
+                .isEqualTo(">[\"subscribe\", \"c\", :1]\n:1\n>[\"message\", \"c\", \"m\"]\n+PONG");
     }
 
     @Test

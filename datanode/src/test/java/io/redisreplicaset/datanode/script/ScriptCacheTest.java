@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class ScriptCacheTest {
     private final ScriptUnderTest engine = new ScriptUnderTest();
-    private final ScriptCache cache = new ScriptCache(20_000);
+    private final ScriptCache cache = new ScriptCache(20_000, () -> {});
 
     private Script script(int number) {
         return engine.engine.read(("return " + number).getBytes(StandardCharsets.US_ASCII));

@@ -141,9 +141,8 @@ final class ScriptEngineTest {
 
     @Test
     void nothing_of_the_process_is_there() {
-        for (String name :
-                "io os debug package require dofile loadfile module newproxy print getfenv setfenv java luajava"
-                        .split(" ", -1)) {
+        for (String name : "io debug package require dofile loadfile module newproxy print getfenv setfenv java luajava"
+                .split(" ", -1)) {
             assertThat(script.run("return " + name))
                     .contains("Script attempted to access nonexistent global variable '" + name + "'");
         }
@@ -227,7 +226,7 @@ final class ScriptEngineTest {
     @Test
     void an_error_that_is_a_table_without_a_text_is_one_all_the_same() {
         // This script crashes redis-server 7.0.15.
-        assertThat(script.run("error({})")).startsWith("-ERR the script failed with a table that has no field 'err'");
+        assertThat(script.run("error({})")).startsWith("-ERR unknown error");
     }
 
     @Test

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the node's command metadata (arity, flags, keys, ACL categories) with Redis's.
 final class CommandFactsTest {
-    /// Commands from later Redis versions, and this server's own command.
-    private static final Set<String> NOT_IN_REDIS = Set.of("client|no-touch", "client|setinfo", "replicaset");
+    /// This server's own command.
+    private static final Set<String> NOT_IN_REDIS = Set.of("replicaset");
 
     private static List<CommandSpec> all() {
         List<CommandSpec> all = new ArrayList<>();

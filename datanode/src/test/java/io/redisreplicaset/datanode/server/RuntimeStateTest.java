@@ -169,7 +169,7 @@ final class RuntimeStateTest {
         app.send("AUTH app any");
         app.send("EVALSHA " + digest(writer) + " 0");
         node.runUntilIdle();
-        assertThat(app.received()).contains("can't run this command");
+        assertThat(app.received()).contains("no permissions to run the 'set' command");
         assertThat(node.ask("EVALSHA " + digest(writer) + " 0")).isEqualTo("+OK");
     }
 

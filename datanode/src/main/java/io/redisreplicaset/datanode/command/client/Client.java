@@ -5,10 +5,7 @@ import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.resp.RespOverflowException;
-import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A connected client and its protocol state. Main thread only.
@@ -67,20 +64,7 @@ public final class Client {
     private long heldBytes;
     private long countedBytes;
 
-    /// The reply buffer of the request that this client is running; null between requests. Push messages go into
-    /// the same buffer, so that they stay in order with the replies.
-    private @Nullable RespWriter running;
-
-    private PushSink outlet = (client, bytes, offset, length) -> client.connection.send(bytes, offset, length);
-    private PushSink announcementOutlet = outlet;
-    private boolean hasAnnouncementAmongReplies;
-    private Consumer<Client> overflowCloser = client -> client.connection.close();
-
-    /// Delivers push messages, such as Pub/Sub messages, that arrive while the client is not running a command.
-    @FunctionalInterface
-    public interface PushSink {
-        void deliver(Client client, byte[] bytes, int offset, int length);
-    }
+    private final PushOutput pushes = new PushOutput(this);
 
     public Client(long id, Connection connection, long nowMillis) {
         this.id = id;
@@ -483,67 +467,7 @@ public final class Client {
         return subscriptions.count() > 0 || isMonitor || tracking != null;
     }
 
-    /// Marks the client as running a request. Until [#stopped] is called, its push messages go into the reply
-    /// buffer `writer`, in order with its replies.
-    public void running(RespWriter writer) {
-        running = writer;
-    }
-
-    public void stopped() {
-        running = null;
-    }
-
-    public boolean isRunning() {
-        return running != null;
-    }
-
-    /// Sets the handler that delivers this client's push messages. By default they go straight to the connection.
-    ///
-    /// @param closer disconnects the client if a push message does not fit its reply buffer
-    public void deliversThrough(PushSink wanted, Consumer<Client> closer) {
-        outlet = wanted;
-        overflowCloser = closer;
-    }
-
-    public void announcesThrough(PushSink wanted) {
-        announcementOutlet = wanted;
-    }
-
-    /// Queues a Pub/Sub message, keyspace notification or invalidation for this client. Such a message can reveal a
-    /// write, so it may be delayed until enough replicas have acknowledged that write.
-    public void announce(byte[] bytes, int offset, int length) {
-        if (running == null) {
-            announcementOutlet.deliver(this, bytes, offset, length);
-        } else {
-            hasAnnouncementAmongReplies = true;
-            deliver(bytes, offset, length);
-        }
-    }
-
-    /// Whether [#announce] has added a message, such as a keyspace notification, to this client's reply buffer
-    /// since the last call. If so, the buffer may have to wait until replicas acknowledge the write behind that
-    /// message.
-    public boolean takeAnnouncementAmongReplies() {
-        boolean has = hasAnnouncementAmongReplies;
-        hasAnnouncementAmongReplies = false;
-        return has;
-    }
-
-    /// Queues a push message, such as a SUBSCRIBE confirmation, that need not wait for replica acknowledgements.
-    public void deliver(byte[] bytes, int offset, int length) {
-        RespWriter writer = running;
-        if (writer == null) {
-            outlet.deliver(this, bytes, offset, length);
-            return;
-        }
-        try {
-            writer.raw(bytes, offset, length);
-        } catch (RespOverflowException _) {
-            // The push message does not fit this client's reply buffer, so disconnect the client. Throwing would abort
-            // the command that sent the message, possibly halfway through a write.
-            if (!isClosing) {
-                overflowCloser.accept(this);
-            }
-        }
+    public PushOutput pushes() {
+        return pushes;
     }
 }

@@ -7,6 +7,7 @@
 /// | [Connection], [NullConnection] | a client's socket; a stub for clients without one |
 /// | [BlockReason], [QueryBufferBudget] | why a client is blocked; the heap budget for pending requests |
 /// | [Transaction] | the commands between MULTI and EXEC |
+/// | [PushOutput] | keeps a client's push messages in order with its replies |
 /// | [Subscriptions] | one client's subscriptions |
 /// | [WatchedKeys] | a client's WATCH keys, and whether any was modified |
 /// | [Tracking] | a client's CLIENT TRACKING options |

@@ -351,7 +351,7 @@ public final class Invalidations {
         } else {
             message.raw(changed.buffer(), 0, changed.length());
         }
-        target.announce(message.buffer(), 0, message.length());
+        target.pushes().announce(message.buffer(), 0, message.length());
     }
 
     /// Whether the client subscribes to `__redis__:invalidate`, and so is or may become a REDIRECT target.
@@ -366,7 +366,7 @@ public final class Invalidations {
             message.push(2);
             message.bulk(REDIRECT_BROKEN);
             message.integer(redirect);
-            client.deliver(message.buffer(), 0, message.length());
+            client.pushes().deliver(message.buffer(), 0, message.length());
         }
     }
 

@@ -161,7 +161,7 @@ public final class PubSub {
                 scratch.bulk(channel);
                 scratch.bulk(message);
             }
-            client.announce(scratch.buffer(), 0, scratch.length());
+            client.pushes().announce(scratch.buffer(), 0, scratch.length());
         }
         scratch.clear(); // clear() also shrinks the buffer, so that a large message does not keep using heap
         return clients.size();

@@ -6,6 +6,7 @@ import java.util.List;
 ///
 /// ```
 ///   member    'ip:port'     a string; a quoted name may contain any characters
+///   addr/'ip:port'          a name, and a different text that clients display
 ///   count:integer           another type: double, unix-time, pattern
 ///   key    source:key       a key; destination:key1 belongs to the command's second key spec
 ///   NX     '*'=auto:token   a pure token; a pure token with a separate name
@@ -17,11 +18,13 @@ import java.util.List;
 ///   [member]                optional
 /// ```
 ///
+/// @param displayText empty for a block or a choice
 /// @param keySpec the index of its key spec; negative if it is not a key
 /// @param token the preceding keyword; empty if absent, as are the two versions
 /// @param flags `optional`, `multiple`, `multiple_token`
 public record Argument(
         String name,
+        String displayText,
         String type,
         int keySpec,
         String token,

@@ -40,23 +40,30 @@ final class ArgumentParser {
         boolean isOptional = takes("[");
         boolean isQuoted = syntax.startsWith("'", at);
         String name = word();
+        boolean isPureToken = !isQuoted && Character.isUpperCase(name.charAt(0));
         String token = "";
-        Shape shape;
         if (takes("=")) {
+            isPureToken = false;
             token = name;
             name = word();
-            shape = shape(name);
-        } else if (!isQuoted && Character.isUpperCase(name.charAt(0))) {
+        } else if (isPureToken) {
             token = name;
             name = token.toLowerCase(Locale.ROOT);
-            shape = new Shape("pure-token");
-        } else {
-            shape = shape(name);
         }
+        String displayText = takes("/") ? word() : name;
+        Shape shape = isPureToken ? new Shape("pure-token") : shape(name);
         String since = takes("@") ? next(VERSION, "a version") : "";
         String deprecatedSince = takes("~") ? next(VERSION, "a version") : "";
         return new Argument(
-                name, shape.type(), shape.keySpec(), token, since, deprecatedSince, flags(isOptional), shape.parts());
+                name,
+                shape.parts().isEmpty() ? displayText : "",
+                shape.type(),
+                shape.keySpec(),
+                token,
+                since,
+                deprecatedSince,
+                flags(isOptional),
+                shape.parts());
     }
 
     private Shape shape(String name) {

@@ -3,9 +3,7 @@ package io.redisreplicaset.datanode.command.spec;
 import java.util.List;
 
 /// A command's documentation for COMMAND INFO, COMMAND DOCS and HELP. Absent texts are empty. The metadata matches
-/// redis-server 7.0.15, Redis 8 for newer commands, and Valkey 9.1 for those that Redis lacks.
-///
-/// The metadata matches Redis 7.0.15. Newer commands follow Redis 8.0, and DELIFEQ follows Valkey 9.1.
+/// Redis 7.4, Redis 8 for newer commands, and Valkey 9.1 for those that Redis lacks.
 ///
 /// @param syntax the argument syntax, which [Argument#parse] parses on demand
 /// @param hints command tips for clients and proxies

@@ -20,9 +20,9 @@ public enum CommandFlag {
     FAST,
     NO_AUTH,
     MAY_REPLICATE,
+    NO_ASYNC_LOADING,
     NO_MULTI,
     ALLOW_BUSY,
-    NO_ASYNC_LOADING,
     /// The command may delete expired keys that it does not name, as SCAN and RANDOMKEY do. These deletions are
     /// replicated one by one, without MULTI/EXEC.
     TOUCHES_ARBITRARY_KEYS,

@@ -212,7 +212,8 @@ public final class CommandSpec {
         if (has(CommandFlag.PUBSUB)) {
             all.add(Category.PUBSUB);
         }
-        if (has(CommandFlag.BLOCKING)) {
+        // Unlike in Redis 7.4, WAIT and WAITAOF stay out of @blocking: existing users with -@blocking rely on them.
+        if (has(CommandFlag.BLOCKING) && !keys.isEmpty()) {
             all.add(Category.BLOCKING);
         }
         return all;

@@ -20,6 +20,7 @@ public final class NodeStats {
     public long expiredFields;
     public long evictedKeys;
     public long evictedClients;
+    public long evictedScripts;
     public long fullSyncs;
     public long partialSyncs;
     public long refusedPartialSyncs;
@@ -118,6 +119,7 @@ public final class NodeStats {
         expiredFields = 0;
         evictedKeys = 0;
         evictedClients = 0;
+        evictedScripts = 0;
         fullSyncs = 0;
         partialSyncs = 0;
         refusedPartialSyncs = 0;

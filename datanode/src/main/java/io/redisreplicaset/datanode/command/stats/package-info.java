@@ -5,7 +5,7 @@
 /// | [NodeStats], [CommandStats], [ErrorCounts] | counters per server; per command; per error code |
 /// | [RuntimeChanges] | the names of settings and users that clients have changed on this data node only |
 /// | [LatencyHistogram] | the latency distribution of a command |
-/// | [MemoryUsage], [ServerVersion] | memory usage by purpose; the server version |
+/// | [MemoryUsage] | memory usage by purpose |
 @NullMarked
 package io.redisreplicaset.datanode.command.stats;
 

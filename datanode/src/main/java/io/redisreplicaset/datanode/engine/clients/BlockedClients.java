@@ -122,10 +122,10 @@ public final class BlockedClients {
         dispatcher.run(client, wait.request(), reply);
         client.endRetry();
         if (client.blockReason() == wait) {
-            client.stopped();
+            client.pushes().stopped();
             if (reply.length() > 0) {
                 // The client stays blocked, but the retry produced push messages for it.
-                client.announce(reply.buffer(), 0, reply.length());
+                client.pushes().announce(reply.buffer(), 0, reply.length());
             }
             if (wait.deadlineNanos() != Long.MAX_VALUE) {
                 deadlines.add(client);
@@ -141,7 +141,7 @@ public final class BlockedClients {
         dispatcher.readClocks();
         reply.clear();
         reply.protocol(client.protocol());
-        client.running(reply);
+        client.pushes().running(reply);
     }
 
     /// Sends the reply to a blocking command such as BLPOP, and schedules the client's remaining requests.
@@ -149,7 +149,7 @@ public final class BlockedClients {
     /// @param revealsData true if the reply depends on the data. It is then delayed until a quorum has all earlier
     ///     writes
     private void end(Client client, boolean revealsData) {
-        client.stopped();
+        client.pushes().stopped();
         client.interacted(dispatcher.nowMillis());
         stats.netOutputBytes += reply.length();
         writePath

@@ -244,7 +244,7 @@ final class SerializedSession {
         if (isSubscriber && !node.pubSub().recent().areAllSince(leftAtOffset)) {
             throw new ErrorReply("ERR the client may have missed messages");
         }
-        held.forEach(output -> client.announce(output, 0, output.length));
+        held.forEach(output -> client.pushes().announce(output, 0, output.length));
         if (isSubscriber) {
             node.pubSub().deliverRecent(client);
         }

@@ -127,7 +127,6 @@ public final class Admission {
             throw ErrorReply.loading();
         }
         if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
-            client.lastCommand(spec); // recorded so that the error log can name the command
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
     }

@@ -18,7 +18,6 @@ import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
-import io.redisreplicaset.datanode.engine.limits.OutputBufferBudget;
 import io.redisreplicaset.datanode.engine.port.Clock;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.PauseGate;
@@ -28,7 +27,6 @@ import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Processes a request: looks up its command, checks whether it may run now, and executes it.
 ///
@@ -43,8 +41,7 @@ public final class Dispatcher {
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
-    private final OutputBufferBudget outputBudget;
-    private final PauseGate pause;
+    private final Postponement postponement;
     private final Monitors monitors;
     private final CommandTimeLimit timeLimit;
     private final Clock clock;
@@ -55,6 +52,9 @@ public final class Dispatcher {
 
     /// The reusable execution context for commands that a script calls.
     private final Invocation scripted;
+
+    /// Holds the Pub/Sub messages that a request sends to its own client, which must follow the reply.
+    private final RespWriter ownMessages;
 
     private Burst burst;
 
@@ -102,14 +102,14 @@ public final class Dispatcher {
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = propagation;
-        this.outputBudget = memoryLimits.outputBudget();
-        this.pause = pause;
         this.monitors = monitors;
         this.clock = clock;
         this.serverClient = serverClient;
         this.memoryLimits = memoryLimits;
         this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst);
+        this.postponement = new Postponement(node, pause, scriptYield, admission, memoryLimits);
         this.progress = scriptYield.progress();
+        this.ownMessages = memoryLimits.newReplies(512);
         this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();
@@ -170,6 +170,7 @@ public final class Dispatcher {
         try {
             Command command = lookup.find(client, request);
             spec = command.spec();
+            client.lastCommand(spec);
             if (!spec.acceptsArity(request.count())) {
                 throw ErrorReply.wrongArity(spec.name());
             }
@@ -183,7 +184,7 @@ public final class Dispatcher {
                 node.invalidations().beforeCommand(client);
                 replyMark = replyTarget.length();
             }
-            BlockReason.Until until = postponement(client, flags, request);
+            BlockReason.Until until = postponement.until(client, flags, request, burst.nowMillis, burst.lastNanos);
             if (until != null) {
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), queryBudget, until));
@@ -195,6 +196,7 @@ public final class Dispatcher {
                 call(client, command, spec, request, replyTarget, burst.invocation);
             } else {
                 progress.begin();
+                client.pushes().deferAnnouncements(ownMessages);
                 call(client, command, spec, request, replyTarget, burst.invocation);
                 commit(client, spec, replyTarget, replyMark);
             }
@@ -210,6 +212,7 @@ public final class Dispatcher {
             burst.muted.advanceReplyMode(client, reply, isMuted);
         }
         if (!scriptYield.isActive()) {
+            client.pushes().endDeferral();
             node.invalidations().afterCommand(client, spec);
         }
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
@@ -236,62 +239,17 @@ public final class Dispatcher {
 
     /// Sends the deferred reply of a command that blocked during execution.
     public void answer(Client client, RespWriter reply, Consumer<RespWriter> answer) {
+        CommandSpec waited = client.lastCommand();
+        if (waited != null && waited.has(CommandFlag.BLOCKING)) {
+            waited.stats().called(0, tracksLatencies);
+        }
         burst.muted.answer(client, reply, answer);
-    }
-
-    /// Returns what the request must wait for, such as the end of a pause; null if it can run now.
-    ///
-    /// @throws ErrorReply -BUSY, if a long script is running
-    private BlockReason.@Nullable Until postponement(Client client, EffectiveFlags flags, Request request) {
-        CommandSpec spec = flags.spec();
-        if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec) && !client.isControl()) {
-            return BlockReason.Until.END_OF_PAUSE;
-        }
-        if (scriptYield.holds(client, spec)) {
-            return BlockReason.Until.END_OF_ITERATION;
-        }
-        if (scriptYield.isActive() && !spec.has(CommandFlag.ALLOW_BUSY)) {
-            // EXEC also gets -BUSY, although its commands were queued before the script began.
-            throw node.scripts().busy();
-        }
-        if (admission.isParked(client, flags, burst.lastNanos)) {
-            return BlockReason.Until.END_OF_PAUSE;
-        }
-        if (mayWait(client, spec) && !client.isRetrying() && outputBudget.postpones(client, flags.isData())) {
-            return BlockReason.Until.REPLIES_HAVE_LEFT;
-        }
-        if (mayWrite(flags)
-                && mayWait(client, spec)
-                && !client.isRetrying()
-                && !client.isControl()
-                && memoryLimits.writeThrottle().holds(request)) {
-            return BlockReason.Until.MEMORY_IS_FREE;
-        }
-        return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_ITERATION : null;
-    }
-
-    private static boolean mayWait(Client client, CommandSpec spec) {
-        return !client.isReplica()
-                && !client.isUpstream()
-                && !spec.has(CommandFlag.NO_AUTH)
-                && !spec.has(CommandFlag.RUNS_WHILE_PAUSED);
-    }
-
-    private static boolean mayWrite(EffectiveFlags flags) {
-        return !flags.isQueued()
-                && (flags.has(CommandFlag.WRITE)
-                        || (flags.has(CommandFlag.RUNS_SCRIPT) && flags.has(CommandFlag.MAY_REPLICATE)));
-    }
-
-    private static boolean runsScript(Client client, EffectiveFlags flags) {
-        return flags.has(CommandFlag.RUNS_SCRIPT) && !flags.isQueued() && !client.isUpstream();
     }
 
     private static void queue(Client client, CommandSpec spec, Request request, RespWriter reply) {
         if (spec.has(CommandFlag.NO_MULTI)) {
             throw new ErrorReply("ERR Command not allowed inside a transaction");
         }
-        client.lastCommand(spec);
         Objects.requireNonNull(client.transaction()).queue(spec, request);
         reply.simple("QUEUED");
     }
@@ -340,7 +298,6 @@ public final class Dispatcher {
 
     private void call(
             Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
-        client.lastCommand(spec);
         // Record whether the command accesses keys. This covers transactions too, because EXEC calls this method for
         // each queued command.
         burst.touchedData |= spec.isData();
@@ -356,7 +313,9 @@ public final class Dispatcher {
             // MONITOR shows a script before the commands that it calls.
             monitors.show(in, request);
         }
-        node.stats().commandsProcessed++;
+        if (!client.isRetrying()) {
+            node.stats().commandsProcessed++;
+        }
         int replyMark = reply.length();
         try {
             // Check memory for every write, not only DENYOOM ones: even EXPIRE and RENAME allocate temporarily.
@@ -434,14 +393,15 @@ public final class Dispatcher {
         long now = clock.nanos();
         long took = now - burst.lastNanos;
         burst.lastNanos = now;
-        if (!client.isRetrying()) {
-            spec.stats().called(took, tracksLatencies);
-            node.latency().commandTook(spec, took, burst.nowMillis);
+        // Record each command once: a blocking command when it is answered, and MIGRATE in the first of its two runs.
+        if ((client.isBlocked() && spec.has(CommandFlag.BLOCKING)) || client.transferred() != null) {
+            return;
         }
+        spec.stats().called(took, tracksLatencies);
+        node.latency().commandTook(spec, took, burst.nowMillis);
         long slowMicros = node.settings().getLong(Directives.SLOWLOG_SLOWER_THAN_MICROS);
         boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
-        // MIGRATE runs a second time when the other server has answered: it is logged only once.
-        if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG) && client.transferred() == null) {
+        if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG)) {
             node.slowLog()
                     .add(
                             in,

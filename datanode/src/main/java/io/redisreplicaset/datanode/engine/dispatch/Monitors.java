@@ -63,7 +63,7 @@ public final class Monitors {
         byte[] bytes = line.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
         for (Client listener : clients.all()) {
             if (listener.isMonitor()) {
-                listener.deliver(bytes, 0, bytes.length);
+                listener.pushes().deliver(bytes, 0, bytes.length);
             }
         }
     }

@@ -19,6 +19,7 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptHost;
+import java.util.function.DoubleSupplier;
 
 /// One execution of a script, including the commands that it calls.
 ///
@@ -31,6 +32,7 @@ final class ScriptRun implements ScriptHost {
     private final Admission admission;
     private final Dispatcher dispatcher;
     private final ScriptWatch watch;
+    private final DoubleSupplier uptimeSeconds;
     private final Invocation in;
     private final ScriptCode code;
     private final Client caller;
@@ -52,6 +54,7 @@ final class ScriptRun implements ScriptHost {
             Admission admission,
             Dispatcher dispatcher,
             ScriptWatch watch,
+            DoubleSupplier uptimeSeconds,
             Invocation in,
             ScriptCode code,
             boolean changesNothing) {
@@ -62,6 +65,7 @@ final class ScriptRun implements ScriptHost {
         this.admission = admission;
         this.dispatcher = dispatcher;
         this.watch = watch;
+        this.uptimeSeconds = uptimeSeconds;
         this.in = in;
         this.lastCommandEndNanos = dispatcher.burstNanos();
         this.code = code;
@@ -75,6 +79,7 @@ final class ScriptRun implements ScriptHost {
         client.loggedIn(caller.user());
         client.database(in.database().index());
         client.noTouch(caller.isNoTouch());
+        client.lastWriteOffset(caller.lastWriteOffset());
     }
 
     ScriptCode code() {
@@ -133,9 +138,7 @@ final class ScriptRun implements ScriptHost {
         client.protocol(reply.protocol());
         lastCommandEndNanos = dispatcher.runForScript(client, command, request, reply);
         if (spec.has(CommandFlag.READONLY)) {
-            // For client-side caching, track the keys passed in KEYS. The client does not know which keys the script
-            // actually read.
-            clientState.invalidations().recordRead(caller, in.spec(), in.request());
+            clientState.invalidations().recordRead(caller, spec, request);
         }
     }
 
@@ -214,5 +217,10 @@ final class ScriptRun implements ScriptHost {
         // after this node restarts from its AOF.
         boolean isInFile = toFile || toReplicas;
         propagation.suppress(!toReplicas, !isInFile);
+    }
+
+    @Override
+    public double clockSeconds() {
+        return uptimeSeconds.getAsDouble();
     }
 }

@@ -25,6 +25,7 @@ import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Executes Lua scripts and functions. [ScriptWatch] supervises long-running ones.
@@ -47,6 +48,7 @@ public final class Scripts implements ScriptControl, InfoSource {
     private final ProcessControl process;
     private final ScriptHeap heap;
     private final ScriptCache cache;
+    private final DoubleSupplier uptimeSeconds;
     private @Nullable ScriptEngine engine;
     private @Nullable ScriptRun running;
     private boolean mayDebug;
@@ -73,7 +75,10 @@ public final class Scripts implements ScriptControl, InfoSource {
         this.process = process;
         this.watch = watch;
         this.heap = new ScriptHeap(Runtime.getRuntime(), env.clock());
-        this.cache = new ScriptCache(Runtime.getRuntime().maxMemory() / CACHE_HEAP_DIVISOR);
+        this.cache = new ScriptCache(
+                Runtime.getRuntime().maxMemory() / CACHE_HEAP_DIVISOR, () -> diagnostics.stats().evictedScripts++);
+        long startNanos = env.clock().nanos();
+        this.uptimeSeconds = () -> (env.clock().nanos() - startNanos) / 1e9;
         functions.whileRunning(this::working);
     }
 
@@ -117,6 +122,7 @@ public final class Scripts implements ScriptControl, InfoSource {
                 admission,
                 dispatcher,
                 watch,
+                uptimeSeconds,
                 in,
                 code,
                 changesNothing);

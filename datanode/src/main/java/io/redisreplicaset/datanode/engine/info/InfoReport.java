@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.stats.CommandStats;
 import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Percentiles;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
@@ -20,6 +19,7 @@ import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -254,6 +254,7 @@ public final class InfoReport {
                 .add("total_eviction_exceeded_time", stats.excessNanos(now) / 1_000_000)
                 .add("current_eviction_exceeded_time", stats.currentExcessNanos(now) / 1_000_000)
                 .add("evicted_clients", stats.evictedClients)
+                .add("evicted_scripts", stats.evictedScripts)
                 .add("keyspace_hits", stats.keyspaceHits)
                 .add("keyspace_misses", stats.keyspaceMisses)
                 .add("pubsub_channels", clientState.pubSub().channelCount())
@@ -266,6 +267,10 @@ public final class InfoReport {
                 .add("tracking_total_keys", clientState.invalidations().keys())
                 .add("tracking_total_items", clientState.invalidations().items())
                 .add("tracking_total_prefixes", clientState.invalidations().prefixes())
+                .add("acl_access_denied_auth", clientState.access().log().total("auth"))
+                .add("acl_access_denied_cmd", clientState.access().log().total("command"))
+                .add("acl_access_denied_key", clientState.access().log().total("key"))
+                .add("acl_access_denied_channel", clientState.access().log().total("channel"))
                 .add("total_error_replies", stats.errorReplies())
                 .add("dump_payload_sanitizations", stats.payloadsChecked)
                 .add("unexpected_error_replies", stats.unexpectedErrorReplies)

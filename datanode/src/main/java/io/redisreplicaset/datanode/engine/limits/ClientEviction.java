@@ -85,7 +85,7 @@ public final class ClientEviction implements MemoryPressure.Clients {
     private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge) {
         use.recountClients();
         List<Client> largestFirst = clients.all().stream()
-                .filter(client -> client.isOrdinary() && !client.isRunning() && isLarge.test(client))
+                .filter(client -> client.isOrdinary() && !client.pushes().isRunning() && isLarge.test(client))
                 .sorted(Comparator.comparing(Client::isNoEvict).thenComparingLong(client -> -bytesOf(client)))
                 .toList();
         long freed = 0;

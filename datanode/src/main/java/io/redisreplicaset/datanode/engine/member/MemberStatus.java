@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
@@ -18,6 +17,7 @@ import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

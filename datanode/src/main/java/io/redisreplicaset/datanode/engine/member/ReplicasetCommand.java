@@ -82,7 +82,7 @@ final class ReplicasetCommand implements MembershipControl {
         }
         if (user != null && (isOfClients || user.isBarredFrom(subcommand))) {
             throw new ErrorReply(
-                    "NOPERM this user has no permissions to run the 'replicaset|" + subcommand + "' command");
+                    "NOPERM " + user.user().noPermissionTo("run the 'replicaset|" + subcommand + "' command"));
         }
     }
 

@@ -145,7 +145,8 @@ public final class ReplyGate {
         if (replies.length() == 0) {
             return;
         }
-        boolean hasAnnouncement = isOn && client.takeAnnouncementAmongReplies() && holdsAnnouncementsFor(client);
+        boolean hasAnnouncement =
+                isOn && client.pushes().takeAnnouncementAmongReplies() && holdsAnnouncementsFor(client);
         boolean mustWait = touchedData && ((isOn && offset > committedOffset) || awaitedPosition > journaledPosition);
         if (!mustWait && !hasAnnouncement && client.heldBytes() == 0) {
             if (replies.totalBytes() == replies.length()) {

@@ -277,7 +277,7 @@ public final class Replication
         lineage.demoted();
         Engine present = engine;
         if (present != null) {
-            present.endWaits("UNBLOCKED force unblocked from blocking operation,"
+            present.endWaits("UNBLOCKED force unblock from blocking operation,"
                     + " instance state changed (master -> replica?)");
         }
     }

@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

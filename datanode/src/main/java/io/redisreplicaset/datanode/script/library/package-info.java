@@ -1,5 +1,5 @@
-/// The libraries available to scripts: the safe subset of Lua 5.1's, plus those that Redis adds. Omits `io`, `os`,
-/// `debug` and `package`.
+/// The libraries available to scripts: the safe subset of Lua 5.1's, plus those that Redis adds. Omits `io`,
+/// `debug`, `package` and `os`. The server API adds `os.clock`.
 ///
 /// | file | what |
 /// |---|---|

@@ -11,9 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ArgumentTest {
     @Test
     void parses_every_attribute_of_an_argument() {
-        assertThat(Argument.parse("[GET=weight:pattern1@2.8.0~7.0.0...!]"))
+        assertThat(Argument.parse("[GET=weight/shown:pattern1@2.8.0~7.0.0...!]"))
                 .containsExactly(new Argument(
                         "weight",
+                        "shown",
                         "pattern",
                         1,
                         "GET",

@@ -287,4 +287,18 @@ final class BlockedClientsTest {
 
         assertThat(budget.takenBytes()).isEqualTo(before);
     }
+
+    @Test
+    void a_blocking_command_counts_once_when_it_is_served_or_times_out() {
+        ClientUnderTest observer = node.client();
+        node.client().send("BLPOP served 0");
+        node.client().send("BRPOP empty 1");
+        node.client().send("WAIT 1 1000");
+        assertThat(observer.send("INFO commandstats")).doesNotContain("blpop", "brpop", "wait");
+
+        observer.send("LPUSH served 1");
+        node.advanceTime(1000);
+
+        assertThat(observer.send("INFO commandstats")).contains("blpop:calls=1,", "brpop:calls=1,", "wait:calls=1,");
+    }
 }

@@ -126,7 +126,8 @@ final class AdmissionTest {
 
         assertThat(peer.client().user().name()).isEqualTo("replicaset");
         assertThat(peer.send("PING")).isEqualTo("+PONG");
-        assertThat(peer.send("SET a 1")).isEqualTo("-NOPERM this user has no permissions to run the 'set' command");
+        assertThat(peer.send("SET a 1"))
+                .isEqualTo("-NOPERM User replicaset has no permissions to run the 'set' command");
         assertThat(peer.send("GET a")).startsWith("-NOPERM");
         assertThat(peer.send("PUBLISH c m")).startsWith("-NOPERM");
         assertThat(peer.send("AUTH secret")).isEqualTo("+OK");
@@ -189,8 +190,8 @@ final class AdmissionTest {
 
     @Test
     void no_client_publishes_where_the_master_marks_its_epochs() {
-        String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of a replica"
-                + " set. Clients cannot publish to it";
+        String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of the set."
+                + " Clients cannot publish to it";
 
         assertThat(client.send("PUBLISH __replicaset__:epoch forged")).isEqualTo(refusal);
         assertThat(client.sendPipeline("MULTI", "PUBLISH __replicaset__:epoch forged", "EXEC"))

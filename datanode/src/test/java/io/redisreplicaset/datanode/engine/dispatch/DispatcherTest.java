@@ -301,4 +301,11 @@ final class DispatcherTest {
         assertThat(here.send("DEBUG DIGEST")).isEqualTo("+" + "0".repeat(40));
         assertThat(there.send("DEBUG DIGEST")).startsWith("-ERR DEBUG command not allowed.");
     }
+
+    @Test
+    void reset_turns_no_evict_off() {
+        client.sendPipeline("CLIENT NO-EVICT on", "RESET");
+
+        assertThat(client.send("CLIENT INFO")).contains(" flags=N ");
+    }
 }

@@ -315,9 +315,9 @@ final class ScriptsTest {
         String refused = "cmdstat_blpop:calls=0,rejected_calls=1,failed_calls=0 ";
         String incrFailed = " cmdstat_incr:calls=1,rejected_calls=0,failed_calls=1";
 
-        assertThat(counts("return redis.call('BLPOP','x',0)")).isEqualTo(refused + evalFailed + once);
-        assertThat(counts("return redis.pcall('BLPOP','x',0)")).isEqualTo(refused + evalFailed + once);
-        assertThat(counts("redis.pcall('BLPOP','x',0) return 1")).isEqualTo(refused + evalRan + once);
+        assertThat(counts("return redis.call('BLPOP','x')")).isEqualTo(refused + evalFailed + once);
+        assertThat(counts("return redis.pcall('BLPOP','x')")).isEqualTo(refused + evalFailed + once);
+        assertThat(counts("redis.pcall('BLPOP','x') return 1")).isEqualTo(refused + evalRan + once);
         assertThat(counts("return redis.call('INCR','text')")).isEqualTo(evalFailed + incrFailed + once);
         assertThat(counts("redis.pcall('INCR','text') return 1")).isEqualTo(evalRan + incrFailed + once);
         assertThat(counts("return redis.error_reply('MINE is this')"))
@@ -339,14 +339,31 @@ final class ScriptsTest {
 
         assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')")).isEqualTo(":12345");
         assertThat(eval("return redis.call('CLIENT','LIST')")).contains("cmd=eval");
-        assertThat(eval("return redis.call('BLPOP','x',0)")).startsWith("-ERR This Redis command is not allowed");
+        assertThat(eval("return redis.call('SUBSCRIBE','x')")).startsWith("-ERR This Redis command is not allowed");
     }
 
     @Test
     void a_script_reads_streams_without_waiting() {
         assertThat(eval("return redis.pcall('XREAD','STREAMS','s','$')")).isEqualTo("nil");
         assertThat(eval("return redis.pcall('xread','BLOCK',0,'STREAMS','s','$')"))
-                .isEqualTo("-ERR xread command is not allowed with BLOCK option from scripts");
+                .isEqualTo("nil");
+    }
+
+    @Test
+    void os_clock_counts_seconds() {
+        node.clock.advanceMillis(1500);
+
+        assertThat(eval("return os.clock() * 1000")).isEqualTo(":1500");
+    }
+
+    @Test
+    void the_cache_keeps_500_evaluated_scripts_besides_the_loaded_ones() {
+        client.send("SCRIPT", "LOAD", "return 0");
+        for (int i = 0; i <= 502; i++) {
+            eval("return " + i);
+        }
+
+        assertThat(client.send("INFO")).contains("number_of_cached_scripts:501", "evicted_scripts:2");
     }
 
     /// The order of set members must be deterministic, so that a script has the same result on each replica.

@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.engine.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
@@ -15,6 +14,7 @@ import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -27,7 +27,7 @@ final class ReplyGateTest {
     private static void deliver(Client whose, String text) {
         RespWriter message = new RespWriter();
         message.simple(text);
-        whose.deliver(message.buffer(), 0, message.length());
+        whose.pushes().deliver(message.buffer(), 0, message.length());
     }
 
     private static String sent(FakeConnection to) {
@@ -107,8 +107,8 @@ final class ReplyGateTest {
     @Test
     void a_message_does_not_overtake_what_was_answered_before() {
         on();
-        client.deliversThrough(gate::deliver, gate::drop);
-        other.deliversThrough(gate::deliver, gate::drop);
+        client.pushes().deliversThrough(gate::deliver, gate::drop);
+        other.pushes().deliversThrough(gate::deliver, gate::drop);
         pass(client, "subscribed", true, 100, 0);
 
         deliver(client, "message");
@@ -142,10 +142,10 @@ final class ReplyGateTest {
     void an_announcement_among_replies_holds_them_although_they_touch_no_data() {
         on();
         RespWriter replies = new RespWriter();
-        client.running(replies);
-        client.announce("+evicted\r\n".getBytes(US_ASCII), 0, 10);
+        client.pushes().running(replies);
+        client.pushes().announce("+evicted\r\n".getBytes(US_ASCII), 0, 10);
         replies.simple("PONG");
-        client.stopped();
+        client.pushes().stopped();
 
         gate.pass(client, replies, false, 100, 0);
         gate.stamp(100, 0);

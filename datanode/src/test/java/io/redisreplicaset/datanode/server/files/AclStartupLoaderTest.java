@@ -72,7 +72,7 @@ final class AclStartupLoaderTest {
         Files.writeString(directory.resolve("users.acl"), "# staff\nuser ann on alldbs +@all -VADD -@array +stralgo\n");
 
         assertThat(started(List.of(), "aclfile users.acl").client().send("ACL LIST"))
-                .contains("\"user ann on resetchannels +@all -@array -vadd\"");
+                .contains("\"user ann on sanitize-payload resetchannels +@all -vadd -@array\"");
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class AclCommands {
         table.add(define(CommandGroup.SERVER, "acl", -2, "6.0.0", "Manages users and their permissions.")
                 .sub(
                         named("cat", -2, "6.0.0", "Returns all ACL categories, or the commands of one category.")
-                                .arguments("[categoryname]")
+                                .arguments("[category]")
                                 .help("[<category>]")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE),
@@ -57,6 +57,7 @@ public final class AclCommands {
                                 .arguments("username...")
                                 .help("<username> [<username> ...]")
                                 .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::deleteUsers)
                 .sub(
@@ -103,6 +104,7 @@ public final class AclCommands {
                         named("save", 2, "6.0.0", "Writes all users to the ACL file.")
                                 .help("")
                                 .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::save)
                 .sub(
@@ -110,6 +112,7 @@ public final class AclCommands {
                                 .arguments("username [rule...]")
                                 .help("<username> <attribute> [<attribute> ...]")
                                 .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::setUser)
                 .sub(
@@ -209,9 +212,7 @@ public final class AclCommands {
     /// Reads the user name and rules of ACL SETUSER. Rejects them before parsing if their estimated size exceeds
     /// the memory limit for all ACL users.
     private static List<String> nameAndRules(Invocation in) {
-        for (int i = 2; i < in.count(); i++) {
-            in.secret(i);
-        }
+        redactArguments(in);
         List<String> words = new ArrayList<>();
         long bytes = 0;
         for (int i = 2; i < in.count(); i++) {
@@ -225,7 +226,14 @@ public final class AclCommands {
         return words;
     }
 
+    private static void redactArguments(Invocation in) {
+        for (int i = 2; i < in.count(); i++) {
+            in.secret(i);
+        }
+    }
+
     private static void deleteUsers(Invocation in) {
+        redactArguments(in);
         Users users = in.node().access().users();
         for (int i = 2; i < in.count(); i++) {
             try {
@@ -250,6 +258,7 @@ public final class AclCommands {
     private static void load(Invocation in) {
         in.node().access().load();
         AclDisconnects.closeThoseWithoutUser(in);
+        AclDisconnects.closeThoseWithoutChannels(in);
         in.reply().ok();
     }
 
@@ -284,13 +293,12 @@ public final class AclCommands {
             in.reply().ok();
             return;
         }
-        in.reply()
-                .bulk("This user has no permissions to "
-                        + switch (denial.reason()) {
-                            case COMMAND -> "run the '" + spec.name() + "' command";
-                            case KEY -> "access the '" + request.text(denial.at()) + "' key";
-                            case CHANNEL -> "access the '" + request.text(denial.at()) + "' channel";
-                        });
+        String action = switch (denial.reason()) {
+            case COMMAND -> "run the '" + spec.name() + "' command";
+            case KEY -> "access the '" + request.text(denial.at()) + "' key";
+            case CHANNEL -> "access the '" + request.text(denial.at()) + "' channel";
+        };
+        in.reply().bulk(user.noPermissionTo(action));
     }
 
     private static @Nullable CommandSpec command(CommandTable commands, Request request) {

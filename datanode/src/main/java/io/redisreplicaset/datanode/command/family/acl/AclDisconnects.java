@@ -24,6 +24,11 @@ final class AclDisconnects {
     }
 
     /// Disconnects clients subscribed to a channel or pattern that their user may no longer access.
+    static void closeThoseWithoutChannels(Invocation in) {
+        close(in, client -> !maySubscribe(client, client.user().rules()));
+    }
+
+    /// Like [#closeThoseWithoutChannels(Invocation)], after a change to one user.
     static void closeThoseWithoutChannels(Invocation in, User user, Rules before) {
         if (!user.rules().keepsChannelsOf(before)) {
             close(in, client -> client.user() == user && !maySubscribe(client, user.rules()));

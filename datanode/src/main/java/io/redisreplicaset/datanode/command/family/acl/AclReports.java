@@ -17,6 +17,7 @@ final class AclReports {
     private AclReports() {}
 
     static void user(Invocation in) {
+        in.secret(2);
         User user = in.node().access().users().find(AclCommands.ruleText(in, 2));
         if (user == null) {
             in.reply().nil();
@@ -68,7 +69,7 @@ final class AclReports {
 
     private static void describe(Invocation in, AclLog.Entry entry) {
         RespWriter reply = in.reply();
-        reply.map(7);
+        reply.map(10);
         reply.bulk("count");
         reply.integer(entry.count());
         reply.bulk("reason");
@@ -80,8 +81,14 @@ final class AclReports {
         reply.bulk("username");
         reply.bulk(RuleText.bytes(entry.event().user()));
         reply.bulk("age-seconds");
-        reply.decimal(FloatText.text((in.nowMillis() - entry.unixMillis()) / 1000.0));
+        reply.decimal(FloatText.text((in.nowMillis() - entry.updatedMillis()) / 1000.0));
         reply.bulk("client-info");
         reply.bulk(entry.client());
+        reply.bulk("entry-id");
+        reply.integer(entry.id());
+        reply.bulk("timestamp-created");
+        reply.integer(entry.createdMillis());
+        reply.bulk("timestamp-last-updated");
+        reply.integer(entry.updatedMillis());
     }
 }

@@ -44,14 +44,14 @@ public final class AdminCommands {
                 .categories(Category.KEYSPACE)
                 .runs(in -> in.reply().integer(in.database().size())));
         table.add(define(CommandGroup.SERVER, "flushdb", -1, "1.0.0", "Deletes all keys of the database.")
-                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .arguments("[flush-type(ASYNC@4.0.0|SYNC@6.2.0)]")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(WRITE, FREES_MEMORY)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushDb));
         table.add(define(CommandGroup.SERVER, "flushall", -1, "1.0.0", "Deletes all keys of all databases.")
-                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .arguments("[flush-type(ASYNC@4.0.0|SYNC@6.2.0)]")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(WRITE, FREES_MEMORY)
@@ -106,7 +106,7 @@ public final class AdminCommands {
                 .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.reply().integer(in.node().snapshots().lastSaveSeconds())));
         table.add(define(CommandGroup.SERVER, "shutdown", -1, "1.0.0", "Stops the server.")
-                .arguments("[nosave_save(NOSAVE|SAVE)] [NOW@7.0.0] [FORCE@7.0.0] [ABORT@7.0.0]")
+                .arguments("[save-selector(NOSAVE|SAVE)] [NOW@7.0.0] [FORCE@7.0.0] [ABORT@7.0.0]")
                 .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                 .runs(AdminCommands::shutdown));

@@ -56,7 +56,7 @@ final class ClusterCommands {
                         REFUSE)
                 .sub(
                         named("addslotsrange", -4, "7.0.0", REFUSED)
-                                .arguments("start-slot_end-slot(start-slot:integer end-slot:integer)...")
+                                .arguments("range(start-slot:integer end-slot:integer)...")
                                 .complexity("O(N)")
                                 .flags(ADMIN, STALE, NO_ASYNC_LOADING),
                         REFUSE)
@@ -87,7 +87,7 @@ final class ClusterCommands {
                         REFUSE)
                 .sub(
                         named("delslotsrange", -4, "7.0.0", REFUSED)
-                                .arguments("start-slot_end-slot(start-slot:integer end-slot:integer)...")
+                                .arguments("range(start-slot:integer end-slot:integer)...")
                                 .complexity("O(N)")
                                 .flags(ADMIN, STALE, NO_ASYNC_LOADING),
                         REFUSE)
@@ -136,11 +136,17 @@ final class ClusterCommands {
                         REFUSE)
                 .sub(
                         named("meet", -4, "3.0.0", REFUSED)
-                                .arguments("ip port:integer [cluster_bus_port:integer@4.0.0]")
+                                .arguments("ip port:integer [cluster-bus-port:integer@4.0.0]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, STALE, NO_ASYNC_LOADING),
                         REFUSE)
                 .sub(named("myid", 2, "3.0.0", REFUSED).complexity("O(1)").flags(STALE), REFUSE)
+                .sub(
+                        named("myshardid", 2, "7.2.0", REFUSED)
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
                 .sub(
                         named("nodes", 2, "3.0.0", REFUSED)
                                 .complexity("O(N)")
@@ -162,7 +168,7 @@ final class ClusterCommands {
                         REFUSE)
                 .sub(
                         named("reset", -2, "3.0.0", REFUSED)
-                                .arguments("[hard_soft(HARD|SOFT)]")
+                                .arguments("[reset-type(HARD|SOFT)]")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, STALE),
                         REFUSE)
@@ -179,8 +185,10 @@ final class ClusterCommands {
                         REFUSE)
                 .sub(
                         named("setslot", -4, "3.0.0", REFUSED)
-                                .arguments(
-                                        "slot:integer subcommand(IMPORTING=node-id|MIGRATING=node-id|NODE=node-id|STABLE)")
+                                .arguments("""
+                        slot:integer subcommand(IMPORTING=importing/node-id|MIGRATING=migrating/node-id|
+                        NODE=node/node-id|STABLE)
+                        """)
                                 .complexity("O(1)")
                                 .flags(ADMIN, STALE, NO_ASYNC_LOADING),
                         REFUSE)
@@ -188,7 +196,7 @@ final class ClusterCommands {
                         named("shards", 2, "7.0.0", REFUSED)
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output")
-                                .flags(STALE),
+                                .flags(LOADING, STALE),
                         REFUSE)
                 .sub(
                         named("slaves", 3, "3.0.0", REFUSED)
@@ -203,7 +211,7 @@ final class ClusterCommands {
                                 .complexity("O(N)")
                                 .deprecated("7.0.0", "CLUSTER SHARDS")
                                 .hints("nondeterministic_output")
-                                .flags(STALE),
+                                .flags(LOADING, STALE),
                         REFUSE)
                 .container();
     }

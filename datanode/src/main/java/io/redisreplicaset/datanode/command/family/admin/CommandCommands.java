@@ -77,7 +77,8 @@ final class CommandCommands {
                                 .categories(Category.CONNECTION),
                         CommandCommands::docs)
                 .sub(
-                        named("getkeys", -4, "2.8.13", "Returns the key arguments of a command.")
+                        named("getkeys", -3, "2.8.13", "Returns the key arguments of a command.")
+                                .arguments("command [arg...]")
                                 .help("<full-command>")
                                 .complexity("O(N)")
                                 .flags(LOADING, STALE)
@@ -86,9 +87,10 @@ final class CommandCommands {
                 .sub(
                         named(
                                         "getkeysandflags",
-                                        -4,
+                                        -3,
                                         "7.0.0",
                                         "Returns the key arguments of a command, with their access flags.")
+                                .arguments("command [arg...]")
                                 .help("<full-command>")
                                 .complexity("O(N)")
                                 .flags(LOADING, STALE)
@@ -183,22 +185,23 @@ final class CommandCommands {
 
     private static void getKeys(Invocation in, boolean withFlags) {
         CommandSpec spec = in.commands().named(Ascii.lowerCase(in.text(2)));
+        if (spec != null && in.count() > 3 && !spec.subcommands().isEmpty()) {
+            spec = spec.subcommand(in.text(3));
+        }
         if (spec == null) {
             throw new ErrorReply("ERR Invalid command specified");
         }
-        CommandSpec sub = in.count() > 3 ? spec.subcommand(in.text(3)) : null;
-        CommandSpec facts = sub == null ? spec : sub;
-        if (facts.keys().stream().allMatch(keys -> keys.use() == KeyUse.NO_KEY)) {
+        if (spec.keys().stream().allMatch(keys -> keys.use() == KeyUse.NO_KEY)) {
             throw new ErrorReply("ERR The command has no key arguments");
         }
         byte[][] words = new byte[in.count() - 2][];
         Arrays.setAll(words, i -> in.bytes(i + 2));
-        if (!facts.acceptsArity(words.length)) {
+        if (!spec.acceptsArity(words.length)) {
             throw new ErrorReply("ERR Invalid number of arguments specified for command");
         }
         List<FoundKey> keys = new ArrayList<>();
-        facts.findKeyUses(Request.of(words), (use, at) -> keys.add(new FoundKey(at, use)));
-        if (keys.isEmpty() && !facts.has(CommandFlag.NO_MANDATORY_KEYS)) {
+        spec.findKeyUses(Request.of(words), (use, at) -> keys.add(new FoundKey(at, use)));
+        if (keys.isEmpty() && !spec.has(CommandFlag.NO_MANDATORY_KEYS)) {
             throw new ErrorReply("ERR Invalid arguments specified for command");
         }
         in.reply().array(keys.size());

@@ -110,14 +110,21 @@ final class CommandReplies {
 
     private static void argument(RespWriter reply, Argument argument) {
         int mark = reply.length();
-        int pairs = text(reply, "name", argument.name()) + text(reply, "type", argument.type());
+        int pairs = text(reply, "name", argument.name())
+                + text(reply, "type", argument.type())
+                + text(reply, "display_text", argument.displayText());
         if (argument.keySpec() >= 0) {
             reply.bulk("key_spec_index");
             reply.integer(argument.keySpec());
             pairs++;
         }
-        pairs += text(reply, "token", argument.token())
-                + text(reply, "since", argument.since())
+        // MIGRATE has a pure token that is the empty string.
+        if (!argument.token().isEmpty() || argument.type().equals("pure-token")) {
+            reply.bulk("token");
+            reply.bulk(argument.token());
+            pairs++;
+        }
+        pairs += text(reply, "since", argument.since())
                 + text(reply, "deprecated_since", argument.deprecatedSince())
                 + flags(reply, "flags", argument.flags())
                 + arguments(reply, argument.parts());

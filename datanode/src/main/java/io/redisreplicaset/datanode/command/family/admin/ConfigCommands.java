@@ -33,14 +33,14 @@ final class ConfigCommands {
         table.add(define(CommandGroup.SERVER, "config", -2, "2.0.0", "Reads and changes server settings.")
                 .sub(
                         named("get", -3, "2.0.0", "Returns the settings whose names match any of the patterns.")
-                                .arguments("parameter(parameter)...")
+                                .arguments("parameter...")
                                 .help("<pattern>")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         ConfigCommands::get)
                 .sub(
                         named("set", -4, "2.0.0", "Changes one or more settings atomically.")
-                                .arguments("parameter_value(parameter value)...")
+                                .arguments("data(parameter value)...")
                                 .help("<directive> <value>")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
@@ -51,12 +51,14 @@ final class ConfigCommands {
                         named("resetstat", 2, "2.0.0", "Resets the INFO counters.")
                                 .help("")
                                 .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         ConfigCommands::resetStat)
                 .sub(
                         named("rewrite", 2, "2.8.0", "Writes the current settings to the configuration file.")
                                 .help("")
                                 .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         in -> {
                             in.node().config().rewrite();

@@ -69,7 +69,7 @@ final class LatencyCommands {
                                 .arguments("[event...]")
                                 .help("[<event> ...]")
                                 .complexity("O(1)")
-                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .hints("request_policy:all_nodes", "response_policy:agg_sum")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::reset)
                 .sub(
@@ -78,7 +78,7 @@ final class LatencyCommands {
                                         -2,
                                         "7.0.0",
                                         "Returns a cumulative latency histogram per command, in microseconds.")
-                                .arguments("['COMMAND'...]")
+                                .arguments("[command...]")
                                 .help("[COMMAND ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")

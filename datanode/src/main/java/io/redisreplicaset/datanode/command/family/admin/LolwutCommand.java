@@ -7,7 +7,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.READONLY;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.util.SplittableRandom;
 
 /// LOLWUT: prints the version and ASCII art, a pattern of slashes that gets more random with each row.

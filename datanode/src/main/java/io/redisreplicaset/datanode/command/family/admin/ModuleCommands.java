@@ -34,7 +34,7 @@ final class ModuleCommands {
                         ModuleCommands::refuse)
                 .sub(
                         named("loadex", -3, "7.0.0", "Not supported: this server cannot load modules.")
-                                .arguments("path [CONFIG=configs(name value)...!] [ARGS=args(arg)...]")
+                                .arguments("path [CONFIG=configs(name value)...!] [ARGS=args...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
                         ModuleCommands::refuse)

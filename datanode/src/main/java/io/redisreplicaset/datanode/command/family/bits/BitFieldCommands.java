@@ -61,11 +61,10 @@ final class BitFieldCommands {
                         "3.2.0",
                         "Reads, sets and increments integers of any bit width in a string.")
                 .arguments("""
-                        key
-                        [operation(GET=encoding_offset(encoding offset:integer)|write([OVERFLOW=wrap_sat_fail(WRAP|
-                            SAT|FAIL)] write_operation(SET=encoding_offset_value(encoding offset:integer
-                            value:integer)|INCRBY=encoding_offset_increment(encoding offset:integer
-                            increment:integer))))...]
+                        key [operation(GET=get-block(encoding offset:integer)|
+                        write([OVERFLOW=overflow-block(WRAP|SAT|FAIL)] write-operation(SET=set-block(encoding
+                        offset:integer value:integer)|INCRBY=incrby-block(encoding offset:integer
+                        increment:integer))))...]
                         """)
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
@@ -78,7 +77,7 @@ final class BitFieldCommands {
                         -2,
                         "6.0.0",
                         "Reads integers of any bit width from a string.")
-                .arguments("key [GET=encoding_offset(encoding offset:integer)...!]")
+                .arguments("key [GET=get-block(encoding offset:integer)...!]")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)

@@ -16,7 +16,7 @@ final class BitSearch {
 
     static void register(CommandTable table) {
         table.add(define(CommandGroup.BITMAP, "bitcount", -2, "2.6.0", "Counts the 1 bits in a string.")
-                .arguments("key [index(start:integer end:integer [index_unit(BYTE|BIT)@7.0.0])]")
+                .arguments("key [range(start:integer end:integer [unit(BYTE|BIT)@7.0.0])]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
@@ -27,8 +27,10 @@ final class BitSearch {
                         -3,
                         "2.8.7",
                         "Returns the offset of the first 1 or 0 bit in a string.")
-                .arguments(
-                        "key bit:integer [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
+                .arguments("""
+                        key bit:integer [range(start:integer [end-unit-block(end:integer [unit(BYTE|
+                        BIT)@7.0.0])])]
+                        """)
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)

@@ -57,7 +57,10 @@ final class BitopCommand {
 
     static void register(CommandTable table) {
         table.add(define(CommandGroup.BITMAP, "bitop", -4, "2.6.0", "Stores a bitwise combination of strings.")
-                .arguments("operation destkey:key key:key1...")
+                .arguments("""
+                        operation(AND|OR|XOR|NOT|DIFF@8.2.0|DIFF1@8.2.0|ANDOR@8.2.0|ONE@8.2.0)
+                        destkey:key key:key1...
+                        """)
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(2, KeyUse.OVERWRITES)

@@ -83,12 +83,11 @@ final class ClientCommands {
                                         "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR,"
                                                 + " USER, SKIPME, MAXAGE.")
                                 .arguments("""
-                                filter('ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
-                                    [TYPE=normal_master_slave_pubsub(normal=normal:token|master=master:token@3.2.0|
-                                    slave=slave:token|replica=replica:token@5.0.0|pubsub=pubsub:token)@2.8.12]|
-                                    [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no']|
-                                        [MAXAGE=maxage:integer@7.4.0])...)
-                                """)
+                        filter(old-format/'ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
+                        [TYPE=client-type(NORMAL|MASTER@3.2.0|SLAVE|REPLICA@5.0.0|PUBSUB)@2.8.12]|
+                        [USER=username]|[ADDR=addr/'ip:port']|[LADDR=laddr/'ip:port'@6.2.0]|
+                        [SKIPME=skipme(YES|NO)]|[MAXAGE=maxage:integer@7.4.0])...)
+                        """)
                                 .help("<ip:port>", "Closes the connection from an address.")
                                 .help("<option> <value> [<option> <value> [...]]")
                                 .complexity("O(N)")
@@ -101,10 +100,9 @@ final class ClientCommands {
                                         "2.4.0",
                                         "Returns one line per connection, optionally filtered by TYPE or ID.")
                                 .arguments("""
-                                [TYPE=normal_master_replica_pubsub(normal=normal:token|master=master:token|
-                                    replica=replica:token|pubsub=pubsub:token)@5.0.0]
-                                [ID=id(client-id:integer...)@6.2.0]
-                                """)
+                        [TYPE=client-type(NORMAL|MASTER|REPLICA|PUBSUB)@5.0.0]
+                        [ID=client-id:integer@6.2.0...]
+                        """)
                                 .help("[options ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output")
@@ -120,7 +118,7 @@ final class ClientCommands {
                         named(
                                         "pause",
                                         -3,
-                                        "2.9.50",
+                                        "3.0.0",
                                         "Postpones all requests, or only writes, for a number of milliseconds.")
                                 .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
                                 .help("<timeout> [WRITE|ALL]")
@@ -129,7 +127,7 @@ final class ClientCommands {
                         ClientCommands::pause)
                 .sub(
                         named("reply", 3, "3.2.0", "Turns replies to this connection on or off, or skips the next one.")
-                                .arguments("on_off_skip(ON|OFF|SKIP)")
+                                .arguments("action(ON|OFF|SKIP)")
                                 .help("(ON|OFF|SKIP)")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
@@ -139,11 +137,12 @@ final class ClientCommands {
                                 .arguments("connection-name")
                                 .help("<name>")
                                 .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::setName)
                 .sub(
                         named("unblock", -3, "5.0.0", "Wakes a client that is waiting in a blocking command.")
-                                .arguments("client-id:integer [timeout_error(TIMEOUT|ERROR)]")
+                                .arguments("client-id:integer [unblock-type(TIMEOUT|ERROR)]")
                                 .help("<clientid> [TIMEOUT|ERROR]")
                                 .complexity("O(log N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
@@ -151,9 +150,9 @@ final class ClientCommands {
                 .sub(
                         named("tracking", -3, "6.0.0", "Turns invalidation messages for client-side caching on or off.")
                                 .arguments("""
-                                status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST=BCAST:token]
-                                [OPTIN=OPTIN:token] [OPTOUT=OPTOUT:token] [NOLOOP=NOLOOP:token]
-                                """)
+                        status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST] [OPTIN]
+                        [OPTOUT] [NOLOOP]
+                        """)
                                 .help(
                                         "(ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]\n         [OPTIN] [OPTOUT] [NOLOOP]")
                                 .complexity("O(1)")
@@ -173,16 +172,19 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noEvict)
                 .sub(
-                        named("setinfo", 4, "2.4.0", "Records the name or version of the client library.")
+                        named("setinfo", 4, "7.2.0", "Records the name or version of the client library.")
+                                .arguments("attr(LIB-NAME=libname|LIB-VER=libver)")
                                 .help("(LIB-NAME|LIB-VER) <value>")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::setInfo)
                 .sub(
                         named(
                                         "no-touch",
                                         3,
-                                        "2.4.0",
+                                        "7.2.0",
                                         "Sets whether this connection's commands leave the LRU/LFU data of keys unchanged.")
+                                .arguments("enabled(ON|OFF)")
                                 .help("(ON|OFF)")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noTouch)

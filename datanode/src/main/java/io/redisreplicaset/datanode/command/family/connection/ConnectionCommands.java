@@ -20,9 +20,9 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.command.stats.ServerVersion;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.util.Optional;
 
 /// AUTH, HELLO, SELECT, PING and the like.
@@ -62,13 +62,15 @@ public final class ConnectionCommands {
                         -1,
                         "6.0.0",
                         "Selects the RESP version and returns server information.")
-                .arguments(
-                        "[arguments(protover:integer [AUTH=username_password(username password)] [SETNAME=clientname])]")
+                .arguments("""
+                        [arguments(protover:integer [AUTH=auth(username password)] [SETNAME=clientname])]
+                        """)
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::hello));
         table.add(define(CommandGroup.CONNECTION, "quit", -1, "1.0.0", "Closes the connection.")
                 .complexity("O(1)")
+                .deprecated("7.2.0", "closing the connection")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(in -> {
                     in.reply().ok();
@@ -164,11 +166,12 @@ public final class ConnectionCommands {
             next = 2;
         }
         String name = null;
+        int userAt = 0;
         for (; next < in.count(); next++) {
             if (in.is(next, "auth") && next + 2 < in.count()) {
                 in.secret(next + 1);
                 in.secret(next + 2);
-                authenticate(in, RuleText.of(in.bytes(next + 1)), in.bytes(next + 2));
+                userAt = next + 1;
                 next += 2;
             } else if (in.is(next, "setname") && next + 1 < in.count()) {
                 name = ClientCommands.checkedName(in.text(++next), "Client names");
@@ -176,10 +179,14 @@ public final class ConnectionCommands {
                 throw new ErrorReply("ERR Syntax error in HELLO option '" + in.text(next) + "'");
             }
         }
+        if (userAt > 0) {
+            authenticate(in, RuleText.of(in.bytes(userAt)), in.bytes(userAt + 1));
+        }
         if (!in.client().isAuthenticated()) {
             throw new ErrorReply(
-                    "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH"
-                            + " <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time");
+                    "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto>"
+                            + " AUTH <user> <pass> option can be used to authenticate the client and select the RESP"
+                            + " protocol version at the same time");
         }
         if (name != null) {
             in.node().clients().name(in.client(), name);
@@ -223,6 +230,7 @@ public final class ConnectionCommands {
         in.node().invalidations().stop(client);
         client.monitor(false);
         client.noTouch(false);
+        client.noEvict(false);
         client.database(0);
         client.protocol(2);
         in.node().clients().name(client, "");

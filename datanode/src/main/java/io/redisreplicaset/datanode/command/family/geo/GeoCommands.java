@@ -40,21 +40,21 @@ public final class GeoCommands {
                         "3.2.0",
                         "Adds members with their coordinates to a geospatial index.")
                 .arguments("""
-                        key [condition(NX|XX)@6.2.0] [CH=change:token@6.2.0]
-                        longitude_latitude_member(longitude:double latitude:double member)...
+                        key [condition(NX|XX)@6.2.0] [CH=change:token@6.2.0] data(longitude:double
+                        latitude:double member)...
                         """)
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .runs(GeoCommands::add));
         table.add(define(CommandGroup.GEO, "geopos", -2, "3.2.0", "Returns the coordinates of members.")
-                .arguments("key member...")
+                .arguments("key [member...]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(GeoCommands::positions));
         table.add(define(CommandGroup.GEO, "geodist", -4, "3.2.0", "Computes the distance between two members.")
-                .arguments("key member1 member2 [unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token)]")
+                .arguments("key member1 member2 [unit(M|KM|FT|MI)]")
                 .complexity("O(log(N))")
                 .flags(READONLY)
                 .key(KeyUse.READS)
@@ -65,7 +65,7 @@ public final class GeoCommands {
                         -2,
                         "3.2.0",
                         "Returns the positions of members as standard geohash strings.")
-                .arguments("key member...")
+                .arguments("key [member...]")
                 .complexity("O(log(N))")
                 .flags(READONLY)
                 .key(KeyUse.READS)

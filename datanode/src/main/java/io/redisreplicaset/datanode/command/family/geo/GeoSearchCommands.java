@@ -28,11 +28,10 @@ final class GeoSearchCommands {
     static void register(CommandTable table) {
         table.add(define(CommandGroup.GEO, "geosearch", -7, "6.2.0", "Finds the members inside a circle or a box.")
                 .arguments("""
-                        key from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
-                        by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
-                            box(BYBOX=width:double height:double unit(m=m:token|km=km:token|ft=ft:token|
-                            mi=mi:token)))
-                        [order(ASC|DESC)] [count(COUNT=count:integer [ANY])] [WITHCOORD] [WITHDIST] [WITHHASH]
+                        key from(FROMMEMBER=member|FROMLONLAT=fromlonlat(longitude:double latitude:double))
+                        by(circle(BYRADIUS=radius:double unit(M|KM|FT|MI))|box(BYBOX=width:double
+                        height:double unit(M|KM|FT|MI))) [order(ASC|DESC)] [count-block(COUNT=count:integer
+                        [ANY])] [WITHCOORD] [WITHDIST] [WITHHASH]
                         """)
                 .complexity("O(N+log(M))")
                 .flags(READONLY)
@@ -40,12 +39,11 @@ final class GeoSearchCommands {
                 .runs(in -> search(in, 1, GeoQuery.Kind.BY_OPTIONS, false)));
         table.add(define(CommandGroup.GEO, "geosearchstore", -8, "6.2.0", "Stores the result of a GEOSEARCH in a key.")
                 .arguments("""
-                        destination:key source:key1
-                        from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
-                        by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
-                            box(BYBOX=width:double height:double unit(m=m:token|km=km:token|ft=ft:token|
-                            mi=mi:token)))
-                        [order(ASC|DESC)] [count(COUNT=count:integer [ANY])] [STOREDIST]
+                        destination:key source:key1 from(FROMMEMBER=member|
+                        FROMLONLAT=fromlonlat(longitude:double latitude:double))
+                        by(circle(BYRADIUS=radius:double unit(M|KM|FT|MI))|box(BYBOX=width:double
+                        height:double unit(M|KM|FT|MI))) [order(ASC|DESC)] [count-block(COUNT=count:integer
+                        [ANY])] [STOREDIST]
                         """)
                 .complexity("O(N+log(M))")
                 .flags(WRITE, DENYOOM)
@@ -59,10 +57,9 @@ final class GeoSearchCommands {
                         "3.2.0",
                         "Finds the members within a radius of a point, and optionally stores them.")
                 .arguments("""
-                        key longitude:double latitude:double radius:double
-                        unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
-                        [count(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)] [STORE=key:key1]
-                        [STOREDIST=key:key2]
+                        key longitude:double latitude:double radius:double unit(M|KM|FT|MI) [WITHCOORD]
+                        [WITHDIST] [WITHHASH] [count-block(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)]
+                        [store(STORE=storekey/key:key1|STOREDIST=storedistkey/key:key2)]
                         """)
                 .complexity("O(N+log(M))")
                 .deprecated("6.2.0", "GEOSEARCH GEOSEARCHSTORE BYRADIUS")
@@ -74,9 +71,8 @@ final class GeoSearchCommands {
         table.add(
                 define(CommandGroup.GEO, "georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
                         .arguments("""
-                        key longitude:double latitude:double radius:double
-                        unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
-                        [count(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)]
+                        key longitude:double latitude:double radius:double unit(M|KM|FT|MI) [WITHCOORD]
+                        [WITHDIST] [WITHHASH] [count-block(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)]
                         """)
                         .complexity("O(N+log(M))")
                         .deprecated("6.2.0", "GEOSEARCH BYRADIUS")
@@ -90,9 +86,9 @@ final class GeoSearchCommands {
                         "3.2.0",
                         "Finds the members within a radius of a member, and optionally stores them.")
                 .arguments("""
-                        key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
-                        [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)] [STORE=key:key1]
-                        [STOREDIST=key:key2]
+                        key member radius:double unit(M|KM|FT|MI) [WITHCOORD] [WITHDIST] [WITHHASH]
+                        [count-block(COUNT=count:integer [ANY])] [order(ASC|DESC)]
+                        [store(STORE=storekey/key:key1|STOREDIST=storedistkey/key:key2)]
                         """)
                 .complexity("O(N+log(M))")
                 .deprecated("6.2.0", "GEOSEARCH GEOSEARCHSTORE BYRADIUS FROMMEMBER")
@@ -108,8 +104,8 @@ final class GeoSearchCommands {
                         "3.2.10",
                         "Finds the members within a radius of a member.")
                 .arguments("""
-                        key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
-                        [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)]
+                        key member radius:double unit(M|KM|FT|MI) [WITHCOORD] [WITHDIST] [WITHHASH]
+                        [count-block(COUNT=count:integer [ANY])] [order(ASC|DESC)]
                         """)
                 .complexity("O(N+log(M))")
                 .deprecated("6.2.0", "GEOSEARCH BYRADIUS FROMMEMBER")

@@ -36,14 +36,14 @@ public final class HashCommands {
 
     public static void register(CommandTable table) {
         table.add(define(CommandGroup.HASH, "hset", -4, "2.0.0", "Sets one or more hash fields.")
-                .arguments("key field_value(field value)...")
+                .arguments("key data(field value)...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(setAll(in))));
         table.add(define(CommandGroup.HASH, "hmset", -4, "2.0.0", "Sets one or more hash fields; superseded by HSET.")
-                .arguments("key field_value(field value)...")
+                .arguments("key data(field value)...")
                 .complexity("O(N)")
                 .deprecated("4.0.0", "HSET")
                 .flags(WRITE, DENYOOM, FAST)

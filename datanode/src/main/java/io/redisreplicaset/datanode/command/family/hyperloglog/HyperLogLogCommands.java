@@ -48,7 +48,7 @@ public final class HyperLogLogCommands {
                 .keys(1, -1, KeyUse.READS_AND_RECODES)
                 .runs(commands::count));
         table.add(define(CommandGroup.HYPERLOGLOG, "pfmerge", -2, "2.8.9", "Stores the union of HyperLogLogs in a key.")
-                .arguments("destkey:key sourcekey:key1...")
+                .arguments("destkey:key [sourcekey:key1...]")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.READS_AND_ADDS)

@@ -102,7 +102,7 @@ public final class KeyCommands {
                 .runs(KeyCommands::move));
         table.add(define(CommandGroup.GENERIC, "randomkey", 1, "1.0.0", "Picks a key name at random.")
                 .complexity("O(1)")
-                .hints("request_policy:all_shards", "nondeterministic_output")
+                .hints("request_policy:all_shards", "response_policy:special", "nondeterministic_output")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(ScanCommands::randomKey));
         table.add(define(CommandGroup.GENERIC, "keys", 2, "1.0.0", "Lists the keys that match a glob pattern.")
@@ -115,7 +115,7 @@ public final class KeyCommands {
         table.add(define(CommandGroup.GENERIC, "scan", -2, "2.8.0", "Returns the next batch of keys for a cursor.")
                 .arguments("cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [TYPE=type@6.0.0]")
                 .complexity("O(1)")
-                .hints("nondeterministic_output", "request_policy:special")
+                .hints("nondeterministic_output", "request_policy:special", "response_policy:special")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(ScanCommands::scan));
         ObjectCommands.register(table);

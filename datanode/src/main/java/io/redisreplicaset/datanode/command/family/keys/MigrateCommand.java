@@ -57,10 +57,9 @@ final class MigrateCommand {
                 Map.of("auth", 1, "auth2", 2));
         table.add(define(CommandGroup.GENERIC, "migrate", -6, "2.6.0", "Moves keys to another server.")
                 .arguments("""
-                        host port:integer key_or_empty_string(key|'""'=empty_string:token) destination-db:integer
-                        timeout:integer [COPY@3.0.0] [REPLACE@3.0.0]
-                        [authentication([AUTH=password@4.0.7]|[AUTH2=username_password(username password)@6.0.0])]
-                        [KEYS=key:key1@3.0.6...]
+                        host port:integer key-selector(key|''=empty-string:token) destination-db:integer
+                        timeout:integer [COPY@3.0.0] [REPLACE@3.0.0] [authentication(AUTH=auth/password@4.0.7|
+                        AUTH2=auth2(username password)@6.0.0)] [KEYS=keys/key:key1@3.0.6...]
                         """)
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

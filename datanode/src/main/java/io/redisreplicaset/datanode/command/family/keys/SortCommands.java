@@ -60,8 +60,9 @@ final class SortCommands {
                         "1.0.0",
                         "Returns or stores the elements of a collection in sorted order.")
                 .arguments("""
-                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
-                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
+                        key [BY=by-pattern/pattern:pattern1] [LIMIT=limit(offset:integer count:integer)]
+                        [GET=get-pattern/pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
+                        [STORE=destination:key2]
                         """)
                 .complexity("O(N+M*log(M))")
                 .flags(WRITE, DENYOOM)
@@ -78,8 +79,8 @@ final class SortCommands {
                         "7.0.0",
                         "Returns the elements of a collection in sorted order.")
                 .arguments("""
-                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
-                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
+                        key [BY=by-pattern/pattern:pattern1] [LIMIT=limit(offset:integer count:integer)]
+                        [GET=get-pattern/pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
                         """)
                 .complexity("O(N+M*log(M))")
                 .flags(READONLY)

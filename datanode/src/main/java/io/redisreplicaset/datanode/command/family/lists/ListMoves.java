@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.command.family.lists;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.DENYOOM;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
@@ -61,7 +60,7 @@ final class ListMoves {
                 .arguments("source:key destination:key1 timeout:double")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "BLMOVE RIGHT LEFT")
-                .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)
+                .flags(WRITE, DENYOOM, BLOCKING)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, in.timeoutNanos(3))));
@@ -73,7 +72,7 @@ final class ListMoves {
                         "Like LMOVE, but blocks while the source list is empty.")
                 .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT) timeout:double")
                 .complexity("O(1)")
-                .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)
+                .flags(WRITE, DENYOOM, BLOCKING)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, ListPops.isHead(in, 3), ListPops.isHead(in, 4), in.timeoutNanos(5))));

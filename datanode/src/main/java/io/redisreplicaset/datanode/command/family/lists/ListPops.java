@@ -4,7 +4,6 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandHandler;
@@ -46,7 +45,7 @@ final class ListPops {
                         "Pops the head of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
-                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
         table.add(define(
@@ -57,7 +56,7 @@ final class ListPops {
                         "Pops the tail of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
-                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
         table.add(define(CommandGroup.LIST, "lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")

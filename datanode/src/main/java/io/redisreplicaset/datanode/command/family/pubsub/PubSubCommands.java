@@ -55,7 +55,7 @@ public final class PubSubCommands {
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribe));
         table.add(define(CommandGroup.PUBSUB, "psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
-                .arguments("pattern(pattern:pattern)...")
+                .arguments("pattern:pattern...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.PATTERNS)
@@ -223,7 +223,7 @@ public final class PubSubCommands {
         }
         push.integer(subscriptions);
         // Sent as a push, so the confirmation arrives even under CLIENT REPLY OFF.
-        in.client().deliver(push.buffer(), 0, push.length());
+        in.client().pushes().deliver(push.buffer(), 0, push.length());
     }
 
     private static void publish(Invocation in) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.family.replication;
 import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.ALLOW_BUSY;
+import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.CHANGES_ROLE;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.LOADING;
@@ -93,7 +94,7 @@ public final class ReplicationCommands {
                 .arguments("numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_min")
-                .flags(NOSCRIPT)
+                .flags(BLOCKING)
                 .categories(Category.CONNECTION)
                 .runs(ReplicationCommands::await));
         table.add(define(
@@ -104,7 +105,8 @@ public final class ReplicationCommands {
                         "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
                 .arguments("numlocal:integer numreplicas:integer timeout:integer")
                 .complexity("O(1)")
-                .flags(NOSCRIPT)
+                .hints("request_policy:all_shards", "response_policy:agg_min")
+                .flags(BLOCKING)
                 .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
         table.add(define(

@@ -30,11 +30,16 @@ final class WaitAofCommand implements BlockReason.AckCount {
     }
 
     static void run(Invocation in) {
-        boolean wantsLocal = in.longArgument(1, 0, 1, "ERR value is out of range, value must between 0 and 1") == 1;
+        long local = in.longArgument(1);
+        if (local != 0 && local != 1) {
+            throw new ErrorReply("ERR value is out of range, value must between 0 and 1");
+        }
+        boolean wantsLocal = local == 1;
         int replicas = (int) in.longArgument(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
         long deadline = ReplicationCommands.deadlineNanos(in, 3);
         if (in.node().replication().isReplica()) {
-            throw new ErrorReply("ERR WAITAOF cannot be used with replica instances.");
+            throw new ErrorReply("ERR WAITAOF cannot be used with replica instances. Please also note that writes to"
+                    + " replicas are just local and are not propagated.");
         }
         if (wantsLocal && !in.node().settings().isOn(Directives.APPEND_ONLY)) {
             throw new ErrorReply(NO_FILE);

@@ -113,7 +113,7 @@ public final class FunctionCommands {
                         })
                 .sub(
                         named("flush", -2, "7.0.0", "Deletes all libraries.")
-                                .arguments("[async(ASYNC|SYNC)]")
+                                .arguments("[flush-type(ASYNC|SYNC)]")
                                 .help("[ASYNC|SYNC]", "Delete all libraries. ASYNC and SYNC behave the same.")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_shards", "response_policy:all_succeeded")

@@ -90,7 +90,7 @@ public final class ScriptCommands {
                         ScriptCommands::exists)
                 .sub(
                         named("flush", -2, "2.6.0", "Empties the script cache.")
-                                .arguments("[async(ASYNC|SYNC)@6.2.0]")
+                                .arguments("[flush-type(ASYNC|SYNC)@6.2.0]")
                                 .help("[ASYNC|SYNC]", """
                                 Flush the Lua scripts cache. Very dangerous on replicas.
                                 When called without the optional mode argument, the behavior is determined by the
@@ -124,6 +124,13 @@ public final class ScriptCommands {
                                 .flags(NOSCRIPT, STALE, STREAM_FRAMING)
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::load)
+                .sub(
+                        named("show", 3, "8.0.0", "Returns the source of a cached script.")
+                                .arguments("sha1")
+                                .help("<sha1>")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, STALE),
+                        ScriptCommands::show)
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
@@ -224,11 +231,26 @@ public final class ScriptCommands {
     private static void exists(Invocation in) {
         in.reply().array(in.count() - 2);
         for (int i = 2; i < in.count(); i++) {
-            String digest = in.text(i);
-            boolean isKnown = in.node().scripts().cache().find(digest) != null
-                    || in.node().runtimeState().script(digest) != null;
-            in.reply().integer(isKnown ? 1 : 0);
+            in.reply().integer(sourceOf(in.node(), in.text(i)) == null ? 0 : 1);
         }
+    }
+
+    private static void show(Invocation in) {
+        byte[] source = sourceOf(in.node(), in.text(2));
+        if (source == null) {
+            throw new ErrorReply("NOSCRIPT No matching script.");
+        }
+        in.reply().bulk(source);
+    }
+
+    /// The source of a cached or replicated script; null if the digest is unknown.
+    private static byte @Nullable [] sourceOf(ServerContext node, String digest) {
+        Script cached = node.scripts().cache().find(digest);
+        if (cached != null) {
+            return cached.source().bytes();
+        }
+        Source replicated = node.runtimeState().script(digest);
+        return replicated == null ? null : replicated.text();
     }
 
     private static void flush(Invocation in) {

@@ -53,7 +53,7 @@ final class SetAlgebra {
                 .arguments("destination:key key:key1...")
                 .complexity("O(N*M)")
                 .flags(WRITE, DENYOOM)
-                .key(KeyUse.UPDATES)
+                .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(SetAlgebra::intersect)));
         table.add(define(CommandGroup.SET, "sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")

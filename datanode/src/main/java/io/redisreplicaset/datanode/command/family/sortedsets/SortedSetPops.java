@@ -4,7 +4,6 @@ import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.FREES_MEMORY;
-import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandHandler;
@@ -45,7 +44,7 @@ final class SortedSetPops {
                         "Pops the member with the lowest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
-                .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
+                .flags(WRITE, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
         table.add(define(
@@ -56,7 +55,7 @@ final class SortedSetPops {
                         "Pops the member with the highest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
-                .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
+                .flags(WRITE, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
         table.add(define(

@@ -33,8 +33,8 @@ final class SortedSetRanges {
                         "1.2.0",
                         "Returns the members in a rank, score or lexicographic range.")
                 .arguments("""
-                        key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0]
-                        [LIMIT=offset_count(offset:integer count:integer)@6.2.0] [WITHSCORES]
+                        key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0] [LIMIT=limit(offset:integer
+                        count:integer)@6.2.0] [WITHSCORES]
                         """)
                 .complexity("O(log(N)+M)")
                 .flags(READONLY)
@@ -49,8 +49,7 @@ final class SortedSetRanges {
                 .runs(listing(RangeQuery.Kind.POSITIONS, true)));
         table.add(define(CommandGroup.SORTED_SET, "zrangebyscore", -4, "1.0.5", "The same as ZRANGE with BYSCORE.")
                 .arguments("""
-                        key min:double max:double [WITHSCORES@2.0.0]
-                        [LIMIT=offset_count(offset:integer count:integer)]
+                        key min:double max:double [WITHSCORES@2.0.0] [LIMIT=limit(offset:integer count:integer)]
                         """)
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE BYSCORE")
@@ -63,14 +62,16 @@ final class SortedSetRanges {
                         -4,
                         "2.2.0",
                         "The same as ZRANGE with BYSCORE and REV.")
-                .arguments("key max:double min:double [WITHSCORES] [LIMIT=offset_count(offset:integer count:integer)]")
+                .arguments("""
+                        key max:double min:double [WITHSCORES] [LIMIT=limit(offset:integer count:integer)]
+                        """)
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE REV BYSCORE")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.SCORES, true)));
         table.add(define(CommandGroup.SORTED_SET, "zrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX.")
-                .arguments("key min max [LIMIT=offset_count(offset:integer count:integer)]")
+                .arguments("key min max [LIMIT=limit(offset:integer count:integer)]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE BYLEX")
                 .flags(READONLY)
@@ -78,7 +79,7 @@ final class SortedSetRanges {
                 .runs(listing(RangeQuery.Kind.MEMBERS, false)));
         table.add(
                 define(CommandGroup.SORTED_SET, "zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
-                        .arguments("key max min [LIMIT=offset_count(offset:integer count:integer)]")
+                        .arguments("key max min [LIMIT=limit(offset:integer count:integer)]")
                         .complexity("O(log(N)+M)")
                         .deprecated("6.2.0", "ZRANGE REV BYLEX")
                         .flags(READONLY)
@@ -86,8 +87,8 @@ final class SortedSetRanges {
                         .runs(listing(RangeQuery.Kind.MEMBERS, true)));
         table.add(define(CommandGroup.SORTED_SET, "zrangestore", -5, "6.2.0", "Stores the result of ZRANGE in a key.")
                 .arguments("""
-                        dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV]
-                        [LIMIT=offset_count(offset:integer count:integer)]
+                        dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV] [LIMIT=limit(offset:integer
+                        count:integer)]
                         """)
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, DENYOOM)

@@ -29,7 +29,7 @@ final class ZaddCommand {
                         "Sets the scores of sorted set members, adding those that are missing.")
                 .arguments("""
                         key [condition(NX|XX)@3.0.2] [comparison(GT|LT)@6.2.0] [CH=change:token@3.0.2]
-                        [INCR=increment:token@3.0.2] score_member(score:double member)...
+                        [INCR=increment:token@3.0.2] data(score:double member)...
                         """)
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)

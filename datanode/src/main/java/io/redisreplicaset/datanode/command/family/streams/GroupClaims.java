@@ -38,9 +38,9 @@ final class GroupClaims {
     static void register(CommandTable table) {
         table.add(define(CommandGroup.STREAM, "xclaim", -6, "5.0.0", "Transfers pending entries to another consumer.")
                 .arguments("""
-                        key group consumer min-idle-time 'ID'... [IDLE=ms:integer]
+                        key group consumer min-idle-time id... [IDLE=ms:integer]
                         [TIME=unix-time-milliseconds:unix-time] [RETRYCOUNT=count:integer] [FORCE] [JUSTID]
-                        [LASTID=id]
+                        [LASTID=lastid]
                         """)
                 .complexity("O(log N)")
                 .hints("nondeterministic_output")

@@ -33,8 +33,9 @@ final class GroupCommands {
                 .sub(
                         named("create", -5, "5.0.0", "Adds a consumer group to a stream.")
                                 .arguments("""
-                                key groupname id('ID'|'$'=new_id:token) [MKSTREAM] [ENTRIESREAD=entries_read:integer]
-                                """)
+                        key group id-selector(id|'$'=new-id:token) [MKSTREAM]
+                        [ENTRIESREAD=entriesread/entries-read:integer]
+                        """)
                                 .help("<key> <groupname> <id|$> [option]", """
                                 Create a group that reads after an id. MKSTREAM creates a missing stream;
                                 ENTRIESREAD sets how many entries the group has read.
@@ -45,7 +46,7 @@ final class GroupCommands {
                         GroupCommands::create)
                 .sub(
                         named("createconsumer", 5, "6.2.0", "Adds a consumer to a group.")
-                                .arguments("key groupname consumername")
+                                .arguments("key group consumer")
                                 .help("<key> <groupname> <consumer>")
                                 .complexity("O(1)")
                                 .flags(WRITE, DENYOOM)
@@ -53,7 +54,7 @@ final class GroupCommands {
                         GroupCommands::createConsumer)
                 .sub(
                         named("delconsumer", 5, "5.0.0", "Removes a consumer and its pending entries.")
-                                .arguments("key groupname consumername")
+                                .arguments("key group consumer")
                                 .help("<key> <groupname> <consumer>")
                                 .complexity("O(1)")
                                 .flags(WRITE, FREES_MEMORY)
@@ -61,7 +62,7 @@ final class GroupCommands {
                         GroupCommands::deleteConsumer)
                 .sub(
                         named("destroy", 4, "5.0.0", "Removes a consumer group.")
-                                .arguments("key groupname")
+                                .arguments("key group")
                                 .help("<key> <groupname>")
                                 .complexity("O(N)")
                                 .flags(WRITE, FREES_MEMORY)
@@ -69,7 +70,10 @@ final class GroupCommands {
                         GroupCommands::destroy)
                 .sub(
                         named("setid", -5, "5.0.0", "Changes the last delivered id of a group.")
-                                .arguments("key groupname id('ID'|'$'=new_id:token) [ENTRIESREAD=entries_read:integer]")
+                                .arguments("""
+                        key group id-selector(id|'$'=new-id:token)
+                        [ENTRIESREAD=entriesread/entries-read:integer]
+                        """)
                                 .help("<key> <groupname> <id|$> [ENTRIESREAD entries_read]")
                                 .complexity("O(1)")
                                 .flags(WRITE)
@@ -83,7 +87,7 @@ final class GroupCommands {
                         -4,
                         "5.0.0",
                         "Acknowledges entries, so that they are no longer pending.")
-                .arguments("key group 'ID'...")
+                .arguments("key group id...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.UPDATES)

@@ -51,8 +51,6 @@ final class ReadOptions {
     private int parse(int at) {
         int more = in.count() - at - 1;
         if (more >= 1 && in.is(at, "block")) {
-            StreamCommands.require(
-                    !in.isFromScript(), in.text(0) + " command is not allowed with BLOCK option from scripts");
             blocks = true;
             timeoutNanos = Math.min(MAX_NANOS, TimeUnit.MILLISECONDS.toNanos(in.timeoutMillis(at + 1)));
             return at + 2;

@@ -29,10 +29,9 @@ final class StreamAdds {
     static void register(CommandTable table) {
         table.add(define(CommandGroup.STREAM, "xadd", -5, "5.0.0", "Adds an entry to a stream.")
                 .arguments("""
-                        key [NOMKSTREAM@6.2.0] [condition(KEEPREF|DELREF|ACKED)@8.2.0]
-                        [trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
-                            threshold [LIMIT=count:integer@6.2.0])]
-                        id_or_auto('*'=auto_id:token|'ID') field_value(field value)...
+                        key [NOMKSTREAM@6.2.0] [condition(KEEPREF|DELREF|ACKED)@8.2.0] [trim(strategy(MAXLEN|
+                        MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)] threshold
+                        [LIMIT=count:integer@6.2.0])] id-selector('*'=auto-id:token|id) data(field value)...
                         """)
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

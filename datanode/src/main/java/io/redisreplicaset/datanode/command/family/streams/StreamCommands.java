@@ -50,15 +50,15 @@ public final class StreamCommands {
                 .key(KeyUse.READS)
                 .runs(in -> range(in, true)));
         table.add(define(CommandGroup.STREAM, "xdel", -3, "5.0.0", "Deletes entries.")
-                .arguments("key 'ID'...")
+                .arguments("key id...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(StreamCommands::delete));
         table.add(define(CommandGroup.STREAM, "xsetid", -3, "5.0.0", "Changes the last id of a stream.")
                 .arguments("""
-                        key last-id [ENTRIESADDED=entries_added:integer@7.0.0]
-                        [MAXDELETEDID=max_deleted_entry_id@7.0.0]
+                        key last-id [ENTRIESADDED=entries-added:integer@7.0.0]
+                        [MAXDELETEDID=max-deleted-id@7.0.0]
                         """)
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)

@@ -31,7 +31,7 @@ final class StreamInfo {
         table.add(define(CommandGroup.STREAM, "xinfo", -2, "5.0.0", "Describes streams, consumer groups and consumers.")
                 .sub(
                         named("consumers", 4, "5.0.0", "Describes the consumers of a group.")
-                                .arguments("key groupname")
+                                .arguments("key group")
                                 .help("<key> <groupname>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
@@ -52,7 +52,7 @@ final class StreamInfo {
                                         -3,
                                         "5.0.0",
                                         "Describes a stream; FULL includes its entries, groups and consumers.")
-                                .arguments("key [FULL=full([COUNT=count:integer])]")
+                                .arguments("key [full-block(FULL [COUNT=count:integer])]")
                                 .help("<key> [FULL [COUNT <count>]")
                                 .complexity("O(1)")
                                 .flags(READONLY)

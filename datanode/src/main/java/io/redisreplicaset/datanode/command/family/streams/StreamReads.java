@@ -39,7 +39,9 @@ final class StreamReads {
                         -4,
                         "5.0.0",
                         "Reads the stream entries after an id, optionally blocking for new ones.")
-                .arguments("[COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... 'ID'...)")
+                .arguments("""
+                        [COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... id...)
+                        """)
                 .complexity("O(N)")
                 .flags(READONLY, BLOCKING)
                 .keys(ReadOptions.keySpec(1))
@@ -51,8 +53,8 @@ final class StreamReads {
                         "5.0.0",
                         "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
                 .arguments("""
-                        GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
-                        [CLAIM=min-idle-time:integer@8.4.0] [NOACK] STREAMS=streams(key... 'ID'...)
+                        GROUP=group-block(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
+                        [CLAIM=min-idle-time:integer@8.4.0] [NOACK] STREAMS=streams(key... id...)
                         """)
                 .complexity("O(M)")
                 .flags(WRITE, BLOCKING)

@@ -25,7 +25,9 @@ final class LcsCommand {
                         -3,
                         "7.0.0",
                         "Computes the longest common subsequence of two strings.")
-                .arguments("key1:key key2:key [LEN] [IDX] [MINMATCHLEN=len:integer] [WITHMATCHLEN]")
+                .arguments("""
+                        key1:key key2:key [LEN] [IDX] [MINMATCHLEN=min-match-len:integer] [WITHMATCHLEN]
+                        """)
                 .complexity("O(N*M)")
                 .flags(READONLY)
                 .keys(1, 2, KeyUse.READS)

@@ -42,10 +42,11 @@ public final class StringCommands {
                         "1.0.0",
                         "Stores a string in a key, replacing a value of any type.")
                 .arguments("""
-                        key value [condition(NX|XX)@2.6.12] [GET@6.2.0]
+                        key value [condition(NX|XX|IFEQ=ifeq-value@8.4.0|IFNE=ifne-value@8.4.0|
+                        IFDEQ=ifdeq-digest@8.4.0|IFDNE=ifdne-digest@8.4.0)@2.6.12] [GET@6.2.0]
                         [expiration(EX=seconds:integer@2.6.12|PX=milliseconds:integer@2.6.12|
-                            EXAT=unix-time-seconds:unix-time@6.2.0|PXAT=unix-time-milliseconds:unix-time@6.2.0|
-                            KEEPTTL@6.0.0)]
+                        EXAT=unix-time-seconds:unix-time@6.2.0|PXAT=unix-time-milliseconds:unix-time@6.2.0|
+                        KEEPTTL@6.0.0)]
                         """)
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
@@ -56,6 +57,7 @@ public final class StringCommands {
         table.add(define(CommandGroup.STRING, "setnx", 3, "1.0.0", "Stores a string unless the key exists.")
                 .arguments("key value")
                 .complexity("O(1)")
+                .deprecated("2.6.12", "SET with NX")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.CREATES)
                 .largeValue(2)
@@ -63,6 +65,7 @@ public final class StringCommands {
         table.add(define(CommandGroup.STRING, "setex", 4, "2.0.0", "Stores a string with a TTL in seconds.")
                 .arguments("key seconds:integer value")
                 .complexity("O(1)")
+                .deprecated("2.6.12", "SET with EX")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
@@ -70,6 +73,7 @@ public final class StringCommands {
         table.add(define(CommandGroup.STRING, "psetex", 4, "2.6.0", "Stores a string with a TTL in milliseconds.")
                 .arguments("key milliseconds:integer value")
                 .complexity("O(1)")
+                .deprecated("2.6.12", "SET with PX")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
@@ -144,7 +148,7 @@ public final class StringCommands {
                 .keys(1, -1, KeyUse.READS)
                 .runs(StringCommands::mGet));
         table.add(define(CommandGroup.STRING, "mset", -3, "1.0.1", "Stores strings in several keys at once.")
-                .arguments("key_value(key value)...")
+                .arguments("data(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:all_succeeded")
                 .flags(WRITE, DENYOOM)
@@ -157,9 +161,8 @@ public final class StringCommands {
                         -3,
                         "1.0.1",
                         "Stores strings in several keys, unless any of them exists.")
-                .arguments("key_value(key value)...")
+                .arguments("data(key value)...")
                 .complexity("O(N)")
-                .hints("request_policy:multi_shard", "response_policy:agg_min")
                 .flags(WRITE, DENYOOM)
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .largeValues(index -> index % 2 == 0)

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests ACL beyond the recorded Redis transcripts: which clients are disconnected, and where users are stored.
@@ -89,6 +90,7 @@ final class AclCommandsTest {
                 .isEqualTo("[-NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC"
                         + " call. This command is no longer allowed for the following reason: no permission to execute"
                         + " the command or subcommand, nil]");
+        assertThat(admin.send("ACL LOG")).contains(" cmd=exec ");
     }
 
     @Test
@@ -114,14 +116,60 @@ final class AclCommandsTest {
 
         assertThat(admin.send("ACL SAVE")).isEqualTo("+OK");
         assertThat(new String(file.text, StandardCharsets.UTF_8)).isEqualTo("""
-                        user ann on nopass resetchannels +@all
-                        user bob off resetchannels -@all +get
-                        user default on nopass ~* &* +@all
+                        user ann on nopass sanitize-payload resetchannels +@all
+                        user bob off sanitize-payload resetchannels -@all +get
+                        user default on nopass sanitize-payload ~* &* +@all
                         """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"user ann on &a, false", "user ann on &b, true", "user bob on &a, true"})
+    void loading_the_file_disconnects_only_clients_that_lose_their_user_or_a_channel(String file, boolean isClosed) {
+        makeAnn("+@all &a");
+        ann.send("SUBSCRIBE a");
+        node.core.clientState().access().useFile(new FileInMemory(file));
+
         assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
 
-        assertThat(ann.isDisconnected()).isTrue();
+        assertThat(ann.isDisconnected()).isEqualTo(isClosed);
         assertThat(admin.isDisconnected()).isFalse();
+    }
+
+    @Test
+    void a_repeated_denial_keeps_its_id_and_creation_time_and_counts_in_info() {
+        makeAnn("+set");
+        long created = node.clock.unixMillis();
+        ann.send("SET a 1");
+        ann.send("GET a");
+        node.clock.advanceMillis(5);
+        ann.send("GET a");
+
+        assertThat(admin.send("ACL LOG 1"))
+                .contains(
+                        " cmd=get ",
+                        "\"entry-id\", :1,",
+                        "\"timestamp-created\", :" + created,
+                        "\"timestamp-last-updated\", :" + (created + 5));
+        assertThat(admin.send("INFO stats"))
+                .contains("denied_auth:0", "denied_cmd:2", "denied_key:1", "denied_channel:0");
+    }
+
+    @Test
+    void a_blocked_command_is_checked_again_when_its_key_is_ready() {
+        makeAnn("+@all ~*");
+        ann.send("BLPOP a 0");
+        admin.send("ACL SETUSER ann resetkeys");
+        admin.send("LPUSH a 1");
+
+        assertThat(ann.received()).isEqualTo("-NOPERM No permissions to access a key");
+        assertThat(admin.send("INFO commandstats")).contains("cmdstat_blpop:calls=0,");
+    }
+
+    @Test
+    void denying_blocking_commands_leaves_wait_allowed() {
+        makeAnn("+@all -@blocking");
+
+        assertThat(ann.send("WAIT 0 0")).isEqualTo(":0");
     }
 
     @Test
@@ -129,7 +177,7 @@ final class AclCommandsTest {
         admin.send("CONFIG SET requirepass secret");
         admin.send("ACL SETUSER bob +get");
         assertThat(node.core.clientState().access().linesForConfig())
-                .containsExactly("user bob off resetchannels -@all +get");
+                .containsExactly("user bob off sanitize-payload resetchannels -@all +get");
 
         admin.send("ACL SETUSER default -flushall");
 
@@ -174,10 +222,12 @@ final class AclCommandsTest {
     }
 
     @Test
-    void the_slow_log_redacts_passwords() {
+    void the_slow_log_redacts_passwords_and_user_names() {
         admin.send("CONFIG SET slowlog-log-slower-than 0");
 
         admin.send("ACL SETUSER ann >secret");
+        admin.send("ACL GETUSER secret");
+        admin.send("ACL DELUSER ann secret");
 
         assertThat(admin.send("SLOWLOG GET")).contains("SETUSER").doesNotContain("secret");
     }
@@ -187,7 +237,7 @@ final class AclCommandsTest {
         makeAnn("resetkeys resetchannels &news* +@all");
 
         assertThat(ann.send("SPUBLISH news 1")).isEqualTo(":0");
-        assertThat(ann.send("SPUBLISH other 1")).startsWith("-NOPERM").contains("channels");
+        assertThat(ann.send("SPUBLISH other 1")).startsWith("-NOPERM").contains("channel");
     }
 
     @ParameterizedTest

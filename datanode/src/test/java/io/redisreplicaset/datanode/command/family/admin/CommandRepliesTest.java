@@ -25,8 +25,9 @@ final class CommandRepliesTest {
         assertThat(client.send("COMMAND DOCS bitpos"))
                 .startsWith("{\"bitpos\": {\"summary\": ")
                 .contains(
+                        "\"type\": \"key\", \"display_text\": \"key\"",
                         "\"since\": \"2.8.7\", \"group\": \"bitmap\", \"complexity\": \"O(N)\"",
-                        "{\"name\": \"end_index\", \"type\": \"block\", \"flags\": ~[+optional], \"arguments\": [{\"name\": \"end\"");
+                        "{\"name\": \"end-unit-block\", \"type\": \"block\", \"flags\": ~[+optional], \"arguments\": [{\"name\": \"end\"");
         assertThat(client.send("COMMAND DOCS none")).isEqualTo("{}");
     }
 

@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.command.stats;
+package io.redisreplicaset.datanode.resp;
 
 /// The server's version information.
 public final class ServerVersion {
@@ -6,6 +6,15 @@ public final class ServerVersion {
     public static final String REDIS_COMPATIBLE = "7.4.7";
 
     private ServerVersion() {}
+
+    /// [#REDIS_COMPATIBLE] with one byte per part: 0x010203 for 1.2.3.
+    public static int redisCompatibleNumber() {
+        int number = 0;
+        for (String part : REDIS_COMPATIBLE.split("\\.", -1)) {
+            number = (number << 8) | Integer.parseInt(part);
+        }
+        return number;
+    }
 
     /// This server's own release version, not the Redis version that it emulates. It comes from the jar manifest,
     /// and is `dev` outside a jar.
