@@ -16,7 +16,6 @@ final class OtherVersionNames {
             vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim
             delex digest increx msetex xackdel xcfgset xdelex xidmprecord xnack
             client|capa client|import-source script|show
-            commandlog commandlog|get commandlog|help commandlog|len commandlog|reset
             hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop
             clusterscan trimslots cluster|cancelslotmigrations cluster|flushslot cluster|getslotmigrations
             cluster|migrateslots cluster|migration cluster|myshardid cluster|slot-stats cluster|syncslots

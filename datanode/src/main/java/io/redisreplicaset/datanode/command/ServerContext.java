@@ -38,7 +38,7 @@ public interface ServerContext {
 
     NodeStats stats();
 
-    SlowLog slowLog();
+    CommandLogs commandLogs();
 
     LatencyMonitor latency();
 

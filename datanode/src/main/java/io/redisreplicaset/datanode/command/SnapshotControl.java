@@ -15,6 +15,12 @@ public interface SnapshotControl {
     /// @throws ErrorReply if a save is already running
     String saveInBackground(boolean schedule, boolean isInTransaction);
 
+    /// BGSAVE CANCEL: cancels the running save, or else the scheduled one.
+    ///
+    /// @return the status reply for the client
+    /// @throws ErrorReply if there is no such save, or it is needed to make a FLUSHALL durable
+    String cancelSave();
+
     /// Called after FLUSHALL. Any RDB save in progress is now obsolete, because it contains the deleted keys.
     void allRemoved();
 

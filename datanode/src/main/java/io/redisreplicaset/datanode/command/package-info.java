@@ -38,7 +38,7 @@
 /// | [MigrationControl] | MIGRATE connections |
 /// | [ScriptControl], [FunctionControl] | runs scripts and functions; stores function libraries |
 /// | [RuntimeStateControl] | `notify-keyspace-events` and scripts, which replicas copy from the master |
-/// | [SlowLog], [LatencyMonitor] | SLOWLOG entries; LATENCY events |
+/// | [CommandLogs], [CommandLog], [LatencyMonitor] | the logs of slow and large commands; one of them; LATENCY events |
 ///
 /// # To add a command
 ///

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The table of all directives. Names and defaults match Redis 7.0, except for `replicaset-*`, `admin-*` and
+/// The table of all directives. Names and defaults match Redis 7.4, except for `replicaset-*`, `admin-*` and
 /// `transport`.
 public final class Directives {
     private static final Map<String, Directive<?>> BY_NAME = new LinkedHashMap<>();
@@ -27,6 +27,7 @@ public final class Directives {
     public static final Directive<Long> TCP_BACKLOG = integer("tcp-backlog", 511, 0, INT_MAX, Change.START);
     public static final Directive<String> UNIX_SOCKET = text("unixsocket", "", Change.START);
     public static final Directive<Long> UNIX_SOCKET_PERMISSIONS = integer("unixsocketperm", 0, 0, 777, Change.START);
+    public static final Directive<String> UNIX_SOCKET_GROUP = text("unixsocketgroup", "", Change.START);
     public static final Directive<Long> TIMEOUT_SECONDS = integer("timeout", 0, 0, INT_MAX, Change.LIVE);
     public static final Directive<Long> TCP_KEEPALIVE_SECONDS = integer("tcp-keepalive", 300, 0, INT_MAX, Change.LIVE);
     public static final Directive<Boolean> PROTECTED_MODE = yesNo("protected-mode", true, Change.LIVE);
@@ -49,6 +50,9 @@ public final class Directives {
     public static final Directive<String> LOG_LEVEL =
             choice("loglevel", "notice", Change.LIVE, "debug", "verbose", "notice", "warning", "nothing");
     public static final Directive<String> LOG_FILE = text("logfile", "", Change.START);
+    public static final Directive<Boolean> HIDE_USER_DATA = yesNo("hide-user-data-from-log", false, Change.LIVE);
+    public static final Directive<String> AVAILABILITY_ZONE =
+            add("availability-zone", null, new ValueType.Binary(), "", Change.LIVE);
     public static final Directive<Long> DATABASES = integer("databases", 16, 1, 1024, Change.START);
     public static final Directive<Long> HZ = integer("hz", 10, 1, 500, Change.LIVE);
     public static final Directive<String> NOTIFY_EVENTS =
@@ -270,6 +274,14 @@ public final class Directives {
             new ValueType.IntegerRange(0, 1_000_000),
             128L,
             Change.LIVE);
+    public static final Directive<Long> LARGE_REQUEST_BYTES =
+            integer("commandlog-request-larger-than", MB, -1, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<Long> LARGE_REPLY_BYTES =
+            integer("commandlog-reply-larger-than", MB, -1, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<Long> LARGE_REQUEST_LOG_LENGTH =
+            integer("commandlog-large-request-max-len", 128, -1, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<Long> LARGE_REPLY_LOG_LENGTH =
+            integer("commandlog-large-reply-max-len", 128, -1, Long.MAX_VALUE, Change.LIVE);
 
     /// The latency monitor records events that take at least this long; 0 disables it.
     public static final Directive<Long> LATENCY_THRESHOLD_MILLIS =
@@ -353,23 +365,25 @@ public final class Directives {
             "use-exit-on-panic",
             "watchdog-period");
 
-    /// The aliases that Redis 7.0 lacks.
-    private static final Set<String> LATER_ALIASES = Set.of(
+    /// The directives and aliases above that Redis 7.4 lacks.
+    private static final Set<String> VALKEY_NAMES = Set.of(
             "primaryauth",
             "primaryuser",
+            "availability-zone",
+            "unixsocketgroup",
             "commandlog-execution-slower-than",
             "commandlog-slow-execution-max-len",
-            "server-cpulist",
-            "bio-cpulist",
-            "aof-rewrite-cpulist",
-            "bgsave-cpulist");
+            "commandlog-request-larger-than",
+            "commandlog-reply-larger-than",
+            "commandlog-large-request-max-len",
+            "commandlog-large-reply-max-len");
 
     private Directives() {}
 
-    /// Whether CONFIG GET returns this name only if asked for it exactly. Patterns match what they match in Redis 7.0.
+    /// Whether CONFIG GET returns this name only if asked for it exactly. Patterns match what they match in Redis 7.4.
     public static boolean isHidden(String name) {
         return HIDDEN.contains(name)
-                || LATER_ALIASES.contains(name)
+                || VALKEY_NAMES.contains(name)
                 || OtherVersionDirectives.ALL.stream()
                         .anyMatch(other -> other.name().equals(name));
     }

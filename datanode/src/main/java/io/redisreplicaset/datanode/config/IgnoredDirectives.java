@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Directives that are accepted but ignored, so that a `redis.conf` written for Redis 7.0 loads. They tune features
+/// Directives that are accepted but ignored, so that a `redis.conf` written for Redis 7.4 loads. They tune features
 /// that are either absent (cluster mode) or always on.
 ///
 /// A value that the server cannot honor, such as `cluster-enabled yes`, is rejected.
@@ -48,6 +48,9 @@ final class IgnoredDirectives {
         cpuList("bgsave_cpulist");
         text("ignore-warnings", "");
         integer("socket-mark-id", 0, 0, 0);
+        text("locale-collate", "");
+        integer("max-new-connections-per-cycle", 10, -1, Long.MAX_VALUE);
+        integer("max-new-tls-connections-per-cycle", 1, -1, Long.MAX_VALUE);
     }
 
     /// Registers the directives for features that this server always has on, such as incremental rehashing,
@@ -82,6 +85,7 @@ final class IgnoredDirectives {
         yesNo("cluster-allow-replica-migration", true);
         text("cluster-announce-ip", "");
         text("cluster-announce-hostname", "");
+        text("cluster-announce-human-nodename", "");
         text("cluster-config-file", "nodes.conf");
         choice("cluster-preferred-endpoint-type", "ip", "ip", "hostname", "unknown-endpoint");
         add(

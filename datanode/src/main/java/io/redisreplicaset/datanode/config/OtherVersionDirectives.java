@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.config;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The directives that Redis 7.0 lacks, but Redis 6.2 to 8.8 or Valkey 7.2 to 9.1 has. They are accepted without
+/// The directives that Redis 7.4 lacks, but Redis 6.2 to 8.8 or Valkey 7.2 to 9.1 has. They are accepted without
 /// effect, so that the files of those servers load.
 ///
 /// Where ignoring a value would weaken security or durability, or break clients, only the default is accepted.
@@ -14,7 +14,6 @@ final class OtherVersionDirectives {
 
     private static final List<Directive<?>> DEFAULT_ONLY = List.of(
             only("tls-auth-clients-user", "off", "a certificate does not log a client in here, use AUTH"),
-            only("unixsocketgroup", "", "this node does not change the socket's group, use a setgid directory"),
             only("import-mode", "no", "this node cannot suspend expiry and eviction"),
             only("stream-idmp-duration", "100", NO_DEDUPLICATION),
             only("stream-idmp-maxsize", "100", NO_DEDUPLICATION),
@@ -24,23 +23,16 @@ final class OtherVersionDirectives {
             only("gopher-enabled", "no", "this node has no Gopher server"));
 
     private static final List<Directive<?>> LOGGING = List.of(
-            yesNo("hide-user-data-from-log", false),
             choice("log-format", "legacy", "logfmt", "json"),
             choice("log-timestamp-format", "legacy", "iso8601", "milliseconds"),
-            whole("commandlog-request-larger-than", MB),
-            whole("commandlog-reply-larger-than", MB),
-            whole("commandlog-large-request-max-len", 128),
-            whole("commandlog-large-reply-max-len", 128),
             whole("slowlog-entry-max-argc", 32),
             memory("slowlog-entry-max-string-len", 128),
             yesNo("key-memory-histograms", false),
             yesNo("enable-debug-assert", false),
             text("debug-context", ""),
-            text("availability-zone", ""),
             yesNo("extended-redis-compatibility", false));
 
     private static final List<Directive<?>> DATA = List.of(
-            text("locale-collate", ""),
             text("hash-seed", ""),
             whole("set-max-listpack-entries", 128),
             whole("set-max-listpack-value", 64),
@@ -65,8 +57,6 @@ final class OtherVersionDirectives {
             yesNo("repl-mptcp", false));
 
     private static final List<Directive<?>> NETWORK = List.of(
-            whole("max-new-connections-per-cycle", 10),
-            whole("max-new-tls-connections-per-cycle", 1),
             // Certificates are always reloaded when their files change.
             whole("tls-auto-reload-interval", 0),
             whole("lookahead", 16),
@@ -82,7 +72,6 @@ final class OtherVersionDirectives {
             whole("rdma-rx-size", MB));
 
     private static final List<Directive<?>> CLUSTER = List.of(
-            text("cluster-announce-human-nodename", ""),
             text("cluster-announce-client-ipv4", ""),
             text("cluster-announce-client-ipv6", ""),
             whole("cluster-announce-client-port", 0),

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.CommandLog;
+import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.ConfigException;
@@ -48,8 +50,12 @@ public final class ConfigChanges implements ConfigControl {
     private static final Set<String> FIXED_WHILE_LOADING = Set.of("dir", "appendonly");
 
     /// Settings that CONFIG SET applies last, because they cannot be undone if another setting fails. They discard
-    /// ACL passwords or slow log entries. Applying them never fails.
-    private static final Set<Directive<?>> IRREVOCABLE = Set.of(Directives.REQUIRE_PASS, Directives.SLOWLOG_MAX_LENGTH);
+    /// ACL passwords or command log entries. Applying them never fails.
+    private static final Set<Directive<?>> IRREVOCABLE = Set.of(
+            Directives.REQUIRE_PASS,
+            Directives.SLOWLOG_MAX_LENGTH,
+            Directives.LARGE_REQUEST_LOG_LENGTH,
+            Directives.LARGE_REPLY_LOG_LENGTH);
 
     private final Environment env;
     private final Dataset dataset;
@@ -104,9 +110,10 @@ public final class ConfigChanges implements ConfigControl {
                 Directives.LIST_MAX_LISTPACK_SIZE,
                 Directives.STREAM_NODE_MAX_BYTES,
                 Directives.STREAM_NODE_MAX_ENTRIES);
-        applyAndWatch(
-                () -> core.diagnostics().slowLog().trim(env.settings().getLong(Directives.SLOWLOG_MAX_LENGTH)),
-                Directives.SLOWLOG_MAX_LENGTH);
+        CommandLogs logs = core.diagnostics().commandLogs();
+        configureLog(logs.slow(), Directives.SLOWLOG_SLOWER_THAN_MICROS, Directives.SLOWLOG_MAX_LENGTH);
+        configureLog(logs.largeRequests(), Directives.LARGE_REQUEST_BYTES, Directives.LARGE_REQUEST_LOG_LENGTH);
+        configureLog(logs.largeReplies(), Directives.LARGE_REPLY_BYTES, Directives.LARGE_REPLY_LOG_LENGTH);
         applyAndWatch(
                 () -> writePath.replyGate().timeoutMillis(env.settings().getLong(Directives.REPLICASET_QUORUM_MILLIS)),
                 Directives.REPLICASET_QUORUM_MILLIS);
@@ -155,6 +162,12 @@ public final class ConfigChanges implements ConfigControl {
             throw new ConfigException("replica-ignore-maxmemory must be yes in a set, whose replicas must hold the same"
                     + " data as the master");
         }
+    }
+
+    private void configureLog(CommandLog log, Directive<Long> threshold, Directive<Long> maxLength)
+            throws ConfigException {
+        applyAndWatch(() -> log.threshold(env.settings().getLong(threshold)), threshold);
+        applyAndWatch(() -> log.maxLength(env.settings().getLong(maxLength)), maxLength);
     }
 
     private void requireValueLimitFits() throws ConfigException {

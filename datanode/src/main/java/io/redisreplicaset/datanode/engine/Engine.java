@@ -34,6 +34,7 @@ import io.redisreplicaset.datanode.engine.expiry.Eviction;
 import io.redisreplicaset.datanode.engine.expiry.Expiry;
 import io.redisreplicaset.datanode.engine.expiry.MemoryReclaimer;
 import io.redisreplicaset.datanode.engine.expiry.ServerDeletions;
+import io.redisreplicaset.datanode.engine.info.ClientsInfoSection;
 import io.redisreplicaset.datanode.engine.info.EventLoopTimer;
 import io.redisreplicaset.datanode.engine.info.InfoReport;
 import io.redisreplicaset.datanode.engine.limits.ClientEviction;
@@ -224,7 +225,10 @@ public final class Engine {
                 memoryLimits.use(),
                 clientState,
                 commands,
-                Stream.concat(ports.info().stream(), Stream.of(scripts, expiry)).toList());
+                Stream.concat(
+                                ports.info().stream(),
+                                Stream.of(scripts, expiry, new ClientsInfoSection(env, clientState, pause)))
+                        .toList());
         this.control = new EngineControl(
                 env,
                 core.dataset(),
@@ -512,6 +516,7 @@ public final class Engine {
         if (now - nextTickNanos >= 0) {
             nextTickNanos = now + 1_000_000_000L / env.settings().getLong(Directives.HZ);
             tick(now);
+            diagnostics.stats().eventLoop().tickNanos += env.clock().nanos() - now;
         } else if (sweeps.untilNextNanos(now) == 0) {
             sweeps.sweep(now);
         }

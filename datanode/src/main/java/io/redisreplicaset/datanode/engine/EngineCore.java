@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.engine;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
-import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.notify.Invalidations;
@@ -75,7 +75,7 @@ public final class EngineCore {
         keyspace.access().now(clock.unixMillis());
         diagnostics = new Diagnostics(
                 new NodeStats(),
-                new SlowLog(),
+                CommandLogs.forHeap(Runtime.getRuntime().maxMemory()),
                 new LatencyMonitor(),
                 new BusyClock(),
                 new RuntimeChanges(),

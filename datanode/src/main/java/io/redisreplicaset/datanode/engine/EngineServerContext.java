@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
+import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.FunctionControl;
@@ -14,7 +15,6 @@ import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.RuntimeStateControl;
 import io.redisreplicaset.datanode.command.ScriptControl;
 import io.redisreplicaset.datanode.command.ServerContext;
-import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.SnapshotControl;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
@@ -107,8 +107,8 @@ final class EngineServerContext implements ServerContext {
     }
 
     @Override
-    public SlowLog slowLog() {
-        return core.diagnostics().slowLog();
+    public CommandLogs commandLogs() {
+        return core.diagnostics().commandLogs();
     }
 
     @Override

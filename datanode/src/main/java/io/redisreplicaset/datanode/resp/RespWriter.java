@@ -408,7 +408,7 @@ public final class RespWriter {
             bulk(text);
             return;
         }
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = LosslessUtf8.encode(text);
         header('=', bytes.length + 4L);
         raw(Ascii.bytes(kind + ":"));
         raw(bytes);

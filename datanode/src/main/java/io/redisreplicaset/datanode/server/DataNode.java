@@ -122,6 +122,7 @@ final class DataNode {
         core = new EngineCore(settings, clock, log, new SecureRandom(), memory, allocator);
         ConfigChanges config = new ConfigChanges(core, line.file().map(ConfigOnDisk::new));
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
+        config.onChange(Directives.HIDE_USER_DATA, () -> log.hideUserData(settings.isOn(Directives.HIDE_USER_DATA)));
         watchdog = new Watchdog(clock, loop::lastIterationNanos, log);
         config.onChange(Directives.WATCHDOG_MILLIS, this::watch);
         TlsService tls = new TlsService(

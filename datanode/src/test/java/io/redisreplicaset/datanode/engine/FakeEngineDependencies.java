@@ -254,6 +254,11 @@ public final class FakeEngineDependencies {
 
     final SnapshotControl snapshots = new SnapshotControl() {
         @Override
+        public String cancelSave() {
+            return "Background saving cancelled";
+        }
+
+        @Override
         public void saveNow() {
             recordedCalls.add("save");
         }

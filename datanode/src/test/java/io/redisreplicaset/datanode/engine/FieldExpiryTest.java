@@ -253,7 +253,7 @@ final class FieldExpiryTest {
         client.send("DEL h");
         client.send("SET h v");
 
-        assertThat(client.send("INFO keyspace")).contains("db0:keys=1,expires=0,avg_ttl=0\\r\\n");
+        assertThat(client.send("INFO keyspace")).contains("db0:keys=1,expires=0,avg_ttl=0,subexpiry=0\\r\\n");
     }
 
     @Test

@@ -135,4 +135,37 @@ final class SlowLogTest {
 
         assertThat(client.send("SLOWLOG LEN")).isEqualTo(":1");
     }
+
+    @Test
+    void large_requests_and_replies_have_their_own_logs() {
+        client.send("CONFIG SET commandlog-request-larger-than 100 commandlog-reply-larger-than 100");
+        client.sendPipeline("SET a " + "x".repeat(100), "GET a", "PING");
+
+        assertThat(client.send("COMMANDLOG GET 1 large-request")).contains("[\"SET\", \"a\"");
+        assertThat(client.send("COMMANDLOG GET -1 large-reply"))
+                .contains(":108, [\"GET\", \"a\"]")
+                .doesNotContain("PING");
+        assertThat(client.send("COMMANDLOG RESET large-reply")).isEqualTo("+OK");
+        assertThat(client.send("COMMANDLOG LEN large-reply")).isEqualTo(":0");
+        assertThat(client.send("COMMANDLOG LEN large-request")).isEqualTo(":1");
+        assertThat(client.send("COMMANDLOG LEN other")).startsWith("-ERR type should be");
+    }
+
+    @Test
+    void a_command_of_a_script_is_attributed_to_the_caller() {
+        client.send("CLIENT SETNAME me");
+        client.send("EVAL redis.call('PING') 0");
+        node.runIteration();
+
+        assertThat(client.send("SLOWLOG GET")).contains("[\"PING\"], \"10.0.0.1:40001\", \"me\"]");
+    }
+
+    @Test
+    void user_names_are_redacted() {
+        client.sendPipeline("ACL GETUSER alice", "ACL DELUSER alice", "CONFIG SET masteruser alice");
+
+        assertThat(client.send("SLOWLOG GET"))
+                .contains("GETUSER", "DELUSER", "masteruser")
+                .doesNotContain("alice");
+    }
 }

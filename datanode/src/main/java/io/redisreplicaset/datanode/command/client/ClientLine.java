@@ -6,6 +6,8 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.jspecify.annotations.Nullable;
 
 /// One client as a line of CLIENT LIST.
+///
+/// It has exactly the fields of Redis 7.4, because some client libraries fail on a field that they do not know.
 public final class ClientLine {
     private ClientLine() {}
 
@@ -34,6 +36,7 @@ public final class ClientLine {
                 + " psub=" + client.subscriptions().patterns().size()
                 + " ssub=" + client.subscriptions().shardChannels().size()
                 + " multi=" + (transaction == null ? -1 : transaction.commands().size())
+                + " watch=" + client.watched().keys().size()
                 + " qbuf=" + (connection.inputBytes() - parsedBytes + runningBytes)
                 + " qbuf-free=" + connection.freeInputBytes()
                 + " argv-mem=" + (parsedBytes + argumentBytes)
@@ -52,7 +55,8 @@ public final class ClientLine {
                 + " lib-ver=" + client.libraryVersion();
     }
 
-    private static String flags(Client client) {
+    /// The letters of the `flags` field.
+    public static String flags(Client client) {
         StringBuilder flags = new StringBuilder();
         if (client.isReplica()) {
             flags.append(client.isMonitor() ? 'O' : 'S');

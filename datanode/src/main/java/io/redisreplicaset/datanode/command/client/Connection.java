@@ -41,6 +41,14 @@ public interface Connection {
     /// `ip:port` of the other side, or the path of a Unix socket and `:0`.
     String remoteAddress();
 
+    /// [#remoteAddress] without the port, and without the brackets of an IPv6 address.
+    default String remoteHost() {
+        String remote = remoteAddress();
+        int colon = remote.lastIndexOf(':');
+        String host = colon < 0 ? remote : remote.substring(0, colon);
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
     /// `ip:port` of our side.
     String localAddress();
 

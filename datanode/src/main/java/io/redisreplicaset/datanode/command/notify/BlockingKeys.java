@@ -69,6 +69,18 @@ public final class BlockingKeys {
         }
     }
 
+    /// The number of keys that have blocked clients.
+    public int keyCount() {
+        return waiting.size();
+    }
+
+    /// The number of keys whose deletion would wake a client.
+    public long neededKeyCount() {
+        return waiting.values().stream()
+                .filter(line -> !line.needingKeys.isEmpty())
+                .count();
+    }
+
     /// Marks a modified key as ready if any client is blocked on it.
     public void touched(Database database, byte[] key, int offset, int length) {
         if (!waiting.isEmpty()) {

@@ -42,6 +42,11 @@ public final class WatchTable implements WatchedKeys.Registry {
         return waits;
     }
 
+    /// The number of distinct watched keys.
+    public int keyCount() {
+        return watchers.size();
+    }
+
     public void watch(Client client, Database database, byte[] key, long nowMillis) {
         Watch _ = watch(client.watched(), database, key, nowMillis);
     }

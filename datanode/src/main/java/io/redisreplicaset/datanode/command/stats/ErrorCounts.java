@@ -13,12 +13,18 @@ public final class ErrorCounts {
     /// longer ones are counted under `ERR`.
     private static final int MAX_KIND_LENGTH = 30;
 
+    /// INFO's separators, and what some parsers take for a line break. The last is the raw byte 0x85.
+    private static final String UNSAFE = ":#\u0085\u2028\u2029\uDC85";
+
     private final Map<String, Long> counts = new TreeMap<>();
+    private boolean hasOverflowed;
 
     void increment(String error) {
         String kind = kind(error);
         if (counts.size() < MAX_KINDS || counts.containsKey(kind)) {
             counts.merge(kind, 1L, Long::sum);
+        } else {
+            hasOverflowed = true;
         }
     }
 
@@ -31,7 +37,7 @@ public final class ErrorCounts {
                 return "ERR";
             }
             char c = error.charAt(i);
-            kind.append(c == ':' || c == '#' || c > '~' ? '_' : c);
+            kind.append(UNSAFE.indexOf(c) >= 0 ? '_' : c);
         }
         return kind.toString();
     }
@@ -40,12 +46,18 @@ public final class ErrorCounts {
         return counts.getOrDefault(kind, 0L);
     }
 
-    /// Visits each error code and its count, in alphabetical order.
+    /// Visits each error code and its count, in alphabetical order. After too many distinct codes, only Redis's
+    /// marker for that is visited, until CONFIG RESETSTAT.
     public void forEach(BiConsumer<String, Long> reader) {
-        counts.forEach(reader);
+        if (hasOverflowed) {
+            reader.accept("ERRORSTATS_DISABLED", 1L);
+        } else {
+            counts.forEach(reader);
+        }
     }
 
     void reset() {
         counts.clear();
+        hasOverflowed = false;
     }
 }

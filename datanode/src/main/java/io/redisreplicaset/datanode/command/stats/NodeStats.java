@@ -29,6 +29,9 @@ public final class NodeStats {
     public long dirty;
     public long readsProcessed;
     public long writesProcessed;
+    public long queryLimitDisconnections;
+    public long outputLimitDisconnections;
+    private EventLoopStats eventLoop = new EventLoopStats();
     public long expiryNanos;
     public long longestIterationNanos;
 
@@ -62,6 +65,10 @@ public final class NodeStats {
 
     public long errorReplies() {
         return errorReplies;
+    }
+
+    public EventLoopStats eventLoop() {
+        return eventLoop;
     }
 
     public ErrorCounts errors() {
@@ -127,6 +134,9 @@ public final class NodeStats {
         errors.reset();
         readsProcessed = 0;
         writesProcessed = 0;
+        queryLimitDisconnections = 0;
+        outputLimitDisconnections = 0;
+        eventLoop = new EventLoopStats();
         expiryNanos = 0;
         longestIterationNanos = 0;
         busyMillis = 0;

@@ -251,8 +251,13 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             reload = present.isKnown() ? null : present;
         }
         rewrites.endOfIteration();
+        boolean isTimed = env.settings().isOn(Directives.APPEND_ONLY);
+        long beganNanos = isTimed ? env.clock().nanos() : 0;
         writer.endOfIteration(nowNanos);
         jobs.beginNext();
+        if (isTimed) {
+            stats.eventLoop().aofNanos += env.clock().nanos() - beganNanos;
+        }
     }
 
     @Override

@@ -89,6 +89,7 @@ public final class CommandFailures {
 
     /// Closes a client whose reply would be larger than its output limit.
     public void closeForOutputLimit(Client client) {
+        node.stats().outputLimitDisconnections += client.isClosing() ? 0 : 1;
         node.control()
                 .log("Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
                         + " closed for overcoming of output buffer limits.");

@@ -317,6 +317,7 @@ public final class Dispatcher {
             node.stats().commandsProcessed++;
         }
         int replyMark = reply.length();
+        long bytesBefore = reply.totalBytes();
         try {
             // Check memory for every write, not only DENYOOM ones: even EXPIRE and RENAME allocate temporarily.
             if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
@@ -337,7 +338,7 @@ public final class Dispatcher {
                 failures.closeForOutputLimit(client);
             }
         }
-        finish(client, spec, request, in);
+        finish(client, spec, request, in, reply.totalBytes() - bytesBefore);
     }
 
     /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
@@ -365,7 +366,7 @@ public final class Dispatcher {
         return node.keyspace().prepare(bytes, request.count());
     }
 
-    private void finish(Client client, CommandSpec spec, Request request, Invocation in) {
+    private void finish(Client client, CommandSpec spec, Request request, Invocation in, long replyBytes) {
         node.keyspace().endCommand();
         if (in.changes().areAny()) {
             node.watches().afterWrite(spec, request, in.database());
@@ -393,23 +394,14 @@ public final class Dispatcher {
         long now = clock.nanos();
         long took = now - burst.lastNanos;
         burst.lastNanos = now;
+        node.stats().eventLoop().commandNanos += in.equals(scripted) ? 0 : took;
         // Record each command once: a blocking command when it is answered, and MIGRATE in the first of its two runs.
         if ((client.isBlocked() && spec.has(CommandFlag.BLOCKING)) || client.transferred() != null) {
             return;
         }
         spec.stats().called(took, tracksLatencies);
         node.latency().commandTook(spec, took, burst.nowMillis);
-        long slowMicros = node.settings().getLong(Directives.SLOWLOG_SLOWER_THAN_MICROS);
-        boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
-        if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG)) {
-            node.slowLog()
-                    .add(
-                            in,
-                            request,
-                            burst.nowMillis / 1000,
-                            took / 1000,
-                            node.settings().getLong(Directives.SLOWLOG_MAX_LENGTH));
-        }
+        node.commandLogs().offer(in, burst.invocation.client(), took, replyBytes);
     }
 
     /// EXEC: runs the queued commands, with one reply each.

@@ -19,6 +19,8 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.script.ScriptHost;
+import io.redisreplicaset.datanode.text.LosslessUtf8;
+import java.nio.charset.StandardCharsets;
 import java.util.function.DoubleSupplier;
 
 /// One execution of a script, including the commands that it calls.
@@ -188,7 +190,7 @@ final class ScriptRun implements ScriptHost {
     @Override
     public void answersError(String text, boolean isCounted) {
         if (!isCounted) {
-            diagnostics.stats().failedWith(text);
+            diagnostics.stats().failedWith(LosslessUtf8.decode(text.getBytes(StandardCharsets.ISO_8859_1)));
         }
         // Count one failed call, however many errors the reply contains.
         if (!hasFailed) {

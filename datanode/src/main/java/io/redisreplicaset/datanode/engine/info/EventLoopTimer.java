@@ -53,6 +53,7 @@ public final class EventLoopTimer {
     public long end() {
         isInIteration = false;
         long took = clock.nanos() - beganNanos;
+        stats.eventLoop().iterationEnded(took, stats.commandsProcessed);
         if (took > stats.longestIterationNanos) {
             long waited = clock.processorWaitNanos() - waitedNanos;
             stats.longestIterationNanos = Math.max(stats.longestIterationNanos, took - waited);

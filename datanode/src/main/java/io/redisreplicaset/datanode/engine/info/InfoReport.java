@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.info;
 
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.client.BlockReason;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.stats.CommandStats;
+import io.redisreplicaset.datanode.command.stats.EventLoopStats;
 import io.redisreplicaset.datanode.command.stats.LatencyHistogram;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Percentiles;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.InfoLines;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /// INFO: sections of `name:value` lines, in Redis's order.
@@ -118,7 +117,7 @@ public final class InfoReport {
             InfoLines lines = new InfoLines(text);
             switch (section) {
                 case "server" -> server(lines);
-                case "clients" -> clients(lines);
+                case "debug" -> debug(lines);
                 case "memory" ->
                     MemoryInfoSection.add(lines, env.settings(), keyspace, writePath.aofBuffer(), memoryUse);
                 case "stats" -> stats(lines);
@@ -148,6 +147,7 @@ public final class InfoReport {
         }
         for (String name : wanted) {
             switch (name) {
+                case "debug" -> chosen.add(name); // not part of any group
                 case "default" -> chosen.addAll(DEFAULT_SECTIONS);
                 case "all", "everything" -> chosen.addAll(ALL_SECTIONS);
                 default -> {
@@ -190,41 +190,34 @@ public final class InfoReport {
                 .add("configured_hz", env.settings().getLong(Directives.HZ))
                 .add("lru_clock", env.clock().unixMillis() / 1000 & LRU_CLOCK)
                 .add("io_threads_active", hasIoThreads() ? 1 : 0);
+        listeners(lines, env.settings());
+        if (!env.settings().isDefault(Directives.AVAILABILITY_ZONE)) {
+            lines.add("availability_zone", env.settings().get(Directives.AVAILABILITY_ZONE));
+        }
     }
 
-    private void clients(InfoLines lines) {
-        long replicas =
-                clientState.clients().all().stream().filter(Client::isReplica).count();
-        long parked =
-                clientState.clients().all().stream().filter(Client::isBlocked).count();
-        lines.add("connected_clients", clientState.clients().size() - replicas)
-                .add("cluster_connections", 0)
-                .add("maxclients", env.settings().getLong(Directives.MAX_CLIENTS))
-                .add(
-                        "client_recent_max_input_buffer",
-                        max(client -> client.connection().inputBytes()))
-                .add(
-                        "client_recent_max_output_buffer",
-                        max(client -> client.connection().pendingBytes()))
-                .add("blocked_clients", parked)
-                .add("tracking_clients", clientState.invalidations().trackingClients())
-                .add(
-                        "clients_in_timeout_table",
-                        clientState.clients().all().stream()
-                                .filter(InfoReport::waitsForTime)
-                                .count());
+    /// Each kind of listener has a fixed number, as in Redis.
+    private static void listeners(InfoLines lines, Settings settings) {
+        String addresses = settings.get(Directives.BIND).stream()
+                .map(address -> ",bind=" + address)
+                .collect(Collectors.joining());
+        if (!addresses.isEmpty() && settings.getLong(Directives.PORT) != 0) {
+            lines.add("listener0", "name=tcp" + addresses + ",port=" + settings.getLong(Directives.PORT));
+        }
+        if (!settings.get(Directives.UNIX_SOCKET).isEmpty()) {
+            lines.add("listener1", "name=unix,bind=" + settings.get(Directives.UNIX_SOCKET));
+        }
+        if (!addresses.isEmpty() && settings.getLong(Directives.TLS_PORT) != 0) {
+            lines.add("listener2", "name=tls" + addresses + ",port=" + settings.getLong(Directives.TLS_PORT));
+        }
     }
 
-    private long max(ToLongFunction<Client> bytes) {
-        return clientState.clients().all().stream().mapToLong(bytes).max().orElse(0);
-    }
-
-    private static boolean waitsForTime(Client client) {
-        return switch (client.blockReason()) {
-            case BlockReason.ForKeys keys -> keys.deadlineNanos() != Long.MAX_VALUE;
-            case BlockReason.ForAcks acks -> acks.deadlineNanos() != Long.MAX_VALUE;
-            case null, default -> false;
-        };
+    private void debug(InfoLines lines) {
+        EventLoopStats loop = diagnostics.stats().eventLoop();
+        lines.add("eventloop_duration_aof_sum", loop.aofNanos / 1000)
+                .add("eventloop_duration_cron_sum", loop.tickNanos / 1000)
+                .add("eventloop_duration_max", loop.maxIterationNanos / 1000)
+                .add("eventloop_cmd_per_cycle_max", loop.maxIterationCommands);
     }
 
     private void stats(InfoLines lines) {
@@ -278,6 +271,13 @@ public final class InfoReport {
                 .add("total_writes_processed", stats.writesProcessed)
                 .add("io_threaded_reads_processed", hasIoThreads() ? stats.readsProcessed : 0)
                 .add("io_threaded_writes_processed", hasIoThreads() ? stats.writesProcessed : 0)
+                .add("client_query_buffer_limit_disconnections", stats.queryLimitDisconnections)
+                .add("client_output_buffer_limit_disconnections", stats.outputLimitDisconnections)
+                .add("eventloop_cycles", stats.eventLoop().iterations)
+                .add("eventloop_duration_sum", stats.eventLoop().totalNanos / 1000)
+                .add("eventloop_duration_cmd_sum", stats.eventLoop().commandNanos / 1000)
+                .add("instantaneous_eventloop_cycles_per_sec", rates.iterationsPerSecond())
+                .add("instantaneous_eventloop_duration_usec", rates.microsPerIteration())
                 .add("eventloop_longest_turn_usec", stats.longestIterationNanos / 1000)
                 .add("held_replies", writePath.replyGate().heldReplies());
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
@@ -342,15 +342,10 @@ public final class InfoReport {
                 lines.add(
                         "db" + database.index(),
                         "keys=" + database.size() + ",expires=" + database.expiringSize() + ",avg_ttl="
-                                + averageTtl(database) + fieldTimes(database));
+                                + averageTtl(database) + ",subexpiry="
+                                + database.expiringHashes().size());
             }
         }
-    }
-
-    /// The `subexpiry` field of Redis 7.4. Omitted if no hash has field TTLs, which matches older versions.
-    private static String fieldTimes(Database database) {
-        int hashes = database.expiringHashes().size();
-        return hashes == 0 ? "" : ",subexpiry=" + hashes;
     }
 
     /// Estimates `avg_ttl` from a sample of up to 16 keys.

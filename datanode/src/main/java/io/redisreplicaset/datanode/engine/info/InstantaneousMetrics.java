@@ -13,6 +13,8 @@ final class InstantaneousMetrics {
     private final long[] output = new long[SAMPLES];
     private final long[] replicationInput = new long[SAMPLES];
     private final long[] replicationOutput = new long[SAMPLES];
+    private final long[] iterations = new long[SAMPLES];
+    private final long[] iterationNanos = new long[SAMPLES];
     private long taken;
 
     InstantaneousMetrics(NodeStats stats) {
@@ -27,6 +29,16 @@ final class InstantaneousMetrics {
         output[slot] = stats.netOutputBytes;
         replicationInput[slot] = stats.replicationInputBytes;
         replicationOutput[slot] = stats.replicationOutputBytes;
+        iterations[slot] = stats.eventLoop().iterations;
+        iterationNanos[slot] = stats.eventLoop().totalNanos;
+    }
+
+    long iterationsPerSecond() {
+        return perSecond(iterations);
+    }
+
+    long microsPerIteration() {
+        return perSecond(iterationNanos) / Math.max(1, iterationsPerSecond()) / 1000;
     }
 
     long commandsPerSecond() {

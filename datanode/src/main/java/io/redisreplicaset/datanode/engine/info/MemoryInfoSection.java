@@ -38,6 +38,7 @@ public final class MemoryInfoSection {
                 .add("allocator_allocated", facts.allocated())
                 .add("allocator_active", facts.active())
                 .add("allocator_resident", facts.resident())
+                .add("allocator_muzzy", 0) // a page state that only jemalloc has
                 .add("total_system_memory", budget.limitBytes())
                 .add("total_system_memory_human", human(budget.limitBytes()))
                 .add("maxmemory", memoryUse.maxBytes())
@@ -66,6 +67,7 @@ public final class MemoryInfoSection {
                 .add("mem_cluster_links", 0)
                 .add("mem_aof_buffer", facts.aofBuffer())
                 .add("mem_allocator", "rrs")
+                .add("mem_overhead_db_hashtable_rehashing", 0) // tables grow in place
                 .add("active_defrag_running", keyspace.isCompacting())
                 .add("lazyfree_pending_objects", keyspace.objectsToFree())
                 .add("lazyfreed_objects", keyspace.objectsFreed());

@@ -2,7 +2,7 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [InfoReport], [MemoryInfoSection] | INFO; its memory section |
+/// | [InfoReport], [MemoryInfoSection], [ClientsInfoSection] | INFO; its memory section; its clients section |
 /// | `InstantaneousMetrics`, `CpuTime`, [EventLoopTimer] | rates, CPU time and the longest iteration, for INFO |
 @NullMarked
 package io.redisreplicaset.datanode.engine.info;

@@ -154,10 +154,7 @@ public final class ReplicaPeer {
         if (!announcedAddress.isEmpty()) {
             return announcedAddress;
         }
-        String remote = client.connection().remoteAddress();
-        int colon = remote.lastIndexOf(':');
-        String host = colon < 0 ? remote : remote.substring(0, colon);
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+        return client.connection().remoteHost();
     }
 
     /// The replica's name in log messages.

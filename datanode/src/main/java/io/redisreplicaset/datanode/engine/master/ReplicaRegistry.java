@@ -350,6 +350,7 @@ public final class ReplicaRegistry {
                         + peer.client().connection().remoteAddress() + " (replica " + peer.name()
                         + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
                         + peer.heldBytes() + " bytes are pending");
+        stats.outputLimitDisconnections++;
         backPressure.droppedAtLimit(peer);
         drop(peer);
     }

@@ -44,6 +44,9 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     /// A FLUSHALL has run in this event-loop iteration, and only the scheduled save makes it durable.
     private boolean isFlushUnsaved;
 
+    /// Whether the RDB file may still hold keys that FLUSHALL has deleted.
+    private boolean fileHasFlushedKeys;
+
     private boolean isAwaited;
 
     /// Why the blocking save failed; null if it did not.
@@ -133,6 +136,22 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         return "Background saving started";
     }
 
+    @Override
+    public String cancelSave() {
+        if (saving == null && !isScheduled) {
+            throw new ErrorReply("ERR Background saving is currently not in progress or scheduled");
+        }
+        if (fileHasFlushedKeys) {
+            throw new ErrorReply("ERR The save after FLUSHALL cannot be cancelled: a restart would load the old keys");
+        }
+        if (saving == null) {
+            isScheduled = false;
+            return "Scheduled background saving cancelled";
+        }
+        cancelBackground("a client sent BGSAVE CANCEL");
+        return "Background saving cancelled";
+    }
+
     private void begin() {
         isScheduled = true;
         scheduler.begin(metadata);
@@ -169,6 +188,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     @Override
     public void written() {
         env.log().notice("DB saved on disk");
+        fileHasFlushedKeys = false;
         status.succeeded(saving == null ? 0 : saving.changes());
         if (!isAwaited) {
             env.log().notice("Background saving terminated with success");
@@ -216,6 +236,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         if (!env.settings().get(Directives.SAVE).isEmpty()) {
             // Save without waiting for a save point: flushed data must not return after a crash.
             isFlushSave |= !isScheduled;
+            fileHasFlushedKeys = true;
             isScheduled = true;
             // With AOF on, the node restarts from the AOF, and `appendfsync` decides when FLUSHALL is durable.
             isFlushUnsaved = !env.settings().isOn(Directives.APPEND_ONLY);

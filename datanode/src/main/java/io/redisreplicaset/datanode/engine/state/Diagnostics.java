@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.engine.state;
 
+import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
-import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.command.stats.RuntimeChanges;
 
 /// The counters, logs and timers that INFO, SLOWLOG, LATENCY and the metrics report.
 public record Diagnostics(
         NodeStats stats,
-        SlowLog slowLog,
+        CommandLogs commandLogs,
         LatencyMonitor latency,
         BusyClock busy,
         RuntimeChanges runtimeChanges,

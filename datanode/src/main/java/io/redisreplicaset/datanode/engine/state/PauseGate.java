@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.state;
 
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
+import io.redisreplicaset.datanode.engine.port.InfoLines;
 import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import java.util.EnumSet;
 import java.util.Set;
@@ -55,5 +56,24 @@ public final class PauseGate {
             return true;
         }
         return request.has(CommandFlag.WRITE) || request.has(CommandFlag.MAY_REPLICATE);
+    }
+
+    /// Adds Valkey's `paused_*` fields of INFO. The timeout is that of CLIENT PAUSE.
+    public void describe(InfoLines lines, long nowMillis) {
+        boolean isByClient = isPausedByClient(nowMillis);
+        String actions = isByClient && !onlyWrites ? "all" : "write";
+        lines.add("paused_reason", isByClient ? "client_pause" : holdReason())
+                .add("paused_actions", isPaused(nowMillis) ? actions : "none")
+                .add("paused_timeout_milliseconds", isByClient ? endMillis - nowMillis : 0);
+    }
+
+    private String holdReason() {
+        if (holds.isEmpty()) {
+            return "none";
+        }
+        return switch (holds.iterator().next()) {
+            case SHUTDOWN -> "shutdown_in_progress";
+            case FAILOVER -> "failover_in_progress";
+        };
     }
 }

@@ -27,6 +27,7 @@ public final class LogWriter implements NodeLog {
     private final long pid = ProcessHandle.current().pid();
     private volatile Level threshold = Level.NOTICE;
     private volatile boolean isSilent;
+    private volatile boolean hidesUserData;
     private volatile char role = 'M';
 
     private LogWriter(OutputStream target) {
@@ -43,6 +44,7 @@ public final class LogWriter implements NodeLog {
         LogWriter log = new LogWriter(file.isEmpty() ? System.out : new FileOutputStream(path, true));
         log.role = isSentinel ? 'X' : 'M';
         log.level(settings.get(Directives.LOG_LEVEL));
+        log.hideUserData(settings.isOn(Directives.HIDE_USER_DATA));
         return log;
     }
 
@@ -52,6 +54,10 @@ public final class LogWriter implements NodeLog {
         if (!isSilent) {
             threshold = Level.valueOf(word.toUpperCase(Locale.ROOT));
         }
+    }
+
+    public void hideUserData(boolean wanted) {
+        hidesUserData = wanted;
     }
 
     /// `M` for a master, `S` for a replica; a Sentinel keeps its `X`.
@@ -72,7 +78,8 @@ public final class LogWriter implements NodeLog {
             case NOTICE -> '*';
             case WARNING -> '#';
         };
-        raw(pid + ":" + role + " " + now() + " " + mark + " " + line.replace('\n', ' '));
+        String shown = hidesUserData ? LogRedaction.apply(line) : line;
+        raw(pid + ":" + role + " " + now() + " " + mark + " " + shown.replace('\n', ' '));
     }
 
     public static String now() {

@@ -44,7 +44,7 @@ public final class OomScore implements EventLoopTask {
             apply();
         } catch (IOException | NumberFormatException refused) {
             log.warning("Unable to write " + file + ": " + PlainReason.of(refused));
-            throw new ConfigException("Failed to apply new oom_score_adj configuration, check server logs.");
+            throw new ConfigException("Failed to set current oom_score_adj. Check server logs.");
         }
     }
 

@@ -12,6 +12,7 @@
 /// | [GcTrigger] | triggers GC after large values |
 /// | [OomScore] | `oom-score-adj` |
 /// | [LogWriter], [StackTraceText] | the log; stack trace formatting |
+/// | `LogRedaction` | removes user data from log lines |
 @NullMarked
 package io.redisreplicaset.datanode.server.process;
 

@@ -205,6 +205,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         // fault, so allow extra bytes beyond `client-query-buffer-limit`.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
         if (inputBytes() - excusedBytes > engine.settings().getLong(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+            engine.stats().queryLimitDisconnections++;
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();

@@ -33,6 +33,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,7 @@ public final class Listeners {
         String path = settings.get(Directives.UNIX_SOCKET);
         if (!path.isEmpty()) {
             bindUnix(Path.of(path), (int) settings.getLong(Directives.UNIX_SOCKET_PERMISSIONS));
+            changeGroup(Path.of(path), settings.get(Directives.UNIX_SOCKET_GROUP));
         }
     }
 
@@ -204,6 +206,19 @@ public final class Listeners {
         unixSocket = path;
         if (permissions > 0) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(symbolic(permissions)));
+        }
+    }
+
+    private static void changeGroup(Path socket, String group) throws IOException {
+        if (group.isEmpty()) {
+            return;
+        }
+        UserPrincipalLookupService names = socket.getFileSystem().getUserPrincipalLookupService();
+        try {
+            Files.setAttribute(socket, "posix:group", names.lookupPrincipalByGroupName(group));
+        } catch (IOException refused) {
+            throw new IOException(
+                    "unixsocketgroup: expected a group that this user belongs to, got '" + group + "'", refused);
         }
     }
 

@@ -33,6 +33,7 @@ final class OutputBufferLimiter {
         if (isOver(limit, pending)) {
             engine.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
                     + " scheduled to be closed ASAP for overcoming of output buffer limits.");
+            engine.stats().outputLimitDisconnections += session.isClosing() ? 0 : 1;
             session.abort();
         }
     }

@@ -74,7 +74,10 @@ final class InfoReportTest {
         client.send("SET c 1");
 
         assertThat(lines("keyspace"))
-                .containsExactly("# Keyspace", "db0:keys=2,expires=1,avg_ttl=5000", "db3:keys=1,expires=0,avg_ttl=0");
+                .containsExactly(
+                        "# Keyspace",
+                        "db0:keys=2,expires=1,avg_ttl=5000,subexpiry=0",
+                        "db3:keys=1,expires=0,avg_ttl=0,subexpiry=0");
     }
 
     @Test
@@ -87,6 +90,7 @@ final class InfoReportTest {
                         "redis_mode:standalone",
                         "run_id:" + node.core.diagnostics().identity().runId(),
                         "tcp_port:6379",
+                        "listener0:name=tcp,bind=*,bind=-::*,port=6379",
                         "uptime_in_seconds:90000",
                         "uptime_in_days:1",
                         "hz:10",
@@ -240,5 +244,71 @@ final class InfoReportTest {
         new InfoLines(text).add("master_host", "a\r\nrole:master");
 
         assertThat(text).hasToString("master_host:a  role:master\r\n");
+    }
+
+    @Test
+    void counts_subscribers_watchers_and_their_keys() {
+        client.sendPipeline("XGROUP CREATE s g $ MKSTREAM", "WATCH a b");
+        node.client().send("SSUBSCRIBE c");
+        node.client().send("BLPOP a b 0");
+        node.client().send("XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
+
+        assertThat(lines("clients"))
+                .contains(
+                        "pubsub_clients:1",
+                        "watching_clients:1",
+                        "total_watched_keys:2",
+                        "total_blocking_keys:3",
+                        "total_blocking_keys_on_nokey:1");
+    }
+
+    @Test
+    void reports_a_pause() {
+        client.send("CLIENT PAUSE 100 WRITE");
+        node.clock.advanceMillis(40);
+        assertThat(lines("clients"))
+                .contains("paused_reason:client_pause", "paused_actions:write", "paused_timeout_milliseconds:60");
+
+        node.clock.advanceMillis(60);
+        assertThat(lines("clients")).contains("paused_reason:none", "paused_actions:none");
+    }
+
+    @Test
+    void reports_the_work_of_the_event_loop() {
+        client.sendPipeline("PING", "PING", "PING");
+        node.clock.advanceMillis(2);
+        node.engine.outputIsSent();
+
+        assertThat(lines("stats")).contains("eventloop_cycles:1", "eventloop_duration_sum:2000");
+        assertThat(lines("debug")).contains("eventloop_cmd_per_cycle_max:3", "eventloop_duration_max:2000");
+        assertThat(info("everything")).doesNotContain("# Debug");
+    }
+
+    @Test
+    void counts_clients_closed_at_the_output_limit() {
+        client.send("CONFIG", "SET", "client-output-buffer-limit", "normal 1000 0 0");
+        client.sendPipeline("SETRANGE a 50000 x", "GET a");
+
+        assertThat(lines("stats")).contains("client_output_buffer_limit_disconnections:1");
+    }
+
+    @Test
+    void an_error_code_keeps_its_bytes() {
+        client.send("HELLO 3");
+        client.send("EVAL_RO", "return redis.error_reply('\\255\\254BAD x')", "0");
+        node.runIteration();
+
+        assertThat(client.send("INFO errorstats")).contains("errorstat_\\xff\\xfeBAD:count=1");
+    }
+
+    @Test
+    void too_many_error_codes_disable_errorstats_until_a_reset() {
+        for (int i = 0; i <= 128; i++) {
+            node.engine.stats().failedWith("E" + i);
+        }
+        assertThat(lines("errorstats")).containsExactly("# Errorstats", "errorstat_ERRORSTATS_DISABLED:count=1");
+
+        client.sendPipeline("CONFIG RESETSTAT", "GET");
+        assertThat(lines("errorstats")).containsExactly("# Errorstats", "errorstat_ERR:count=1");
     }
 }

@@ -414,4 +414,31 @@ final class SnapshotsTest {
         disk.runIterations(3);
         assertThat(disk.snapshots.savedPercent()).isEqualTo(100);
     }
+
+    @Test
+    void a_running_and_a_scheduled_save_can_be_cancelled() {
+        disk.snapshots.saveInBackground(false, false);
+        disk.snapshots.saveInBackground(true, false);
+
+        assertThat(disk.snapshots.cancelSave()).isEqualTo("Background saving cancelled");
+        assertThat(disk.snapshots.cancelSave()).isEqualTo("Scheduled background saving cancelled");
+        assertThatThrownBy(disk.snapshots::cancelSave).hasMessageContaining("not in progress or scheduled");
+        disk.runIterations(5);
+
+        assertThat(disk.file()).doesNotExist();
+        assertThat(disk.info()).contains("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok");
+    }
+
+    @Test
+    void a_save_that_makes_flushall_durable_cannot_be_cancelled() {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(60, 3)));
+        disk.snapshots.allRemoved();
+        disk.snapshots.saveInBackground(false, false);
+
+        assertThatThrownBy(disk.snapshots::cancelSave).hasMessageContaining("after FLUSHALL");
+        disk.runIterations(5);
+
+        disk.snapshots.saveInBackground(false, false);
+        assertThat(disk.snapshots.cancelSave()).isEqualTo("Background saving cancelled");
+    }
 }

@@ -70,6 +70,6 @@ final class OomScoreTest {
         set(Directives.OOM_SCORE_ADJ, "yes");
 
         assertThatThrownBy(score::applySettings)
-                .hasMessage("Failed to apply new oom_score_adj configuration, check server logs.");
+                .hasMessage("Failed to set current oom_score_adj. Check server logs.");
     }
 }

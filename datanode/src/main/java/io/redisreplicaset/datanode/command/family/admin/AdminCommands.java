@@ -86,7 +86,7 @@ public final class AdminCommands {
                     in.reply().ok();
                 }));
         table.add(define(CommandGroup.SERVER, "bgsave", -1, "1.0.0", "Writes an RDB file in the background.")
-                .arguments("[SCHEDULE@3.2.2]")
+                .arguments("[operation(SCHEDULE@3.2.2|CANCEL@8.1.0)]")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(AdminCommands::bgSave));
@@ -116,7 +116,7 @@ public final class AdminCommands {
         ClusterCommands.register(table);
         ConfigCommands.register(table);
         CommandCommands.register(table);
-        SlowLogCommands.register(table);
+        CommandLogCommands.register(table);
         LatencyCommands.register(table);
         LolwutCommand.register(table);
         MemoryCommands.register(table);
@@ -187,6 +187,10 @@ public final class AdminCommands {
     }
 
     private static void bgSave(Invocation in) {
+        if (in.count() == 2 && in.is(1, "cancel")) {
+            in.reply().simple(in.node().snapshots().cancelSave());
+            return;
+        }
         boolean schedule = in.count() == 2 && in.is(1, "schedule");
         if (in.count() > 2 || (in.count() == 2 && !schedule)) {
             throw ErrorReply.syntax();

@@ -112,7 +112,7 @@ final class ConfigCommands {
             namesAndValues.add(in.text(i));
             namesAndValues.add(in.losslessText(i + 1));
             Directive<?> directive = Directives.find(in.text(i));
-            if (directive != null && directive.isSecret()) {
+            if (directive != null && (directive.isSecret() || directive.equals(Directives.MASTER_USER))) {
                 in.secret(i + 1);
             }
             if (directive != null) {

@@ -70,9 +70,9 @@ final class DebugProtocol {
         if (in.client().protocol() < 3) {
             throw new ErrorReply("ERR RESP2 is not supported by this command");
         }
+        in.reply().bulk("Some real reply following the push reply");
         in.reply().push(2);
         in.reply().bulk("server-cpu-usage");
         in.reply().integer(42);
-        in.reply().bulk("Some real reply following the push reply");
     }
 }

@@ -57,7 +57,11 @@ final class MemoryStats {
             }
         }
         long keys = keyspace.size();
+        add("overhead.db.hashtable.lut", memoryUsage.tables());
+        // Tables grow in place, so there is never a second one to rehash into.
+        add("overhead.db.hashtable.rehashing", 0);
         add("overhead.total", memoryUsage.overhead());
+        add("db.dict.rehashing.count", 0);
         add("keys.count", keys);
         add("keys.bytes-per-key", keys == 0 ? 0 : Math.max(0, memoryUsage.used() - memoryUsage.startup()) / keys);
         add("dataset.bytes", memoryUsage.dataset());
@@ -69,6 +73,7 @@ final class MemoryStats {
         add("allocator.allocated", memoryUsage.allocated());
         add("allocator.active", memoryUsage.active());
         add("allocator.resident", memoryUsage.resident());
+        add("allocator.muzzy", 0);
         add("allocator-fragmentation.ratio", MemoryUsage.ratio(memoryUsage.active(), memoryUsage.allocated()));
         add("allocator-fragmentation.bytes", memoryUsage.active() - memoryUsage.allocated());
         add("allocator-rss.ratio", MemoryUsage.ratio(memoryUsage.resident(), memoryUsage.active()));

@@ -10,7 +10,7 @@
 /// | `MemberDebug` | restricts DEBUG on a replica set member |
 /// | `MemoryCommands`, `MemoryStats`, `MemoryDoctor` | MEMORY; MEMORY STATS; MEMORY DOCTOR |
 /// | `LatencyCommands`, `LatencyGraph`, `LatencyDoctor` | LATENCY; LATENCY GRAPH; LATENCY DOCTOR |
-/// | `SlowLogCommands` | SLOWLOG |
+/// | `CommandLogCommands` | SLOWLOG and COMMANDLOG |
 /// | `ClusterCommands`, `ModuleCommands` | stubs for CLUSTER and MODULE, which are not supported |
 /// | `LolwutCommand` | LOLWUT |
 @NullMarked

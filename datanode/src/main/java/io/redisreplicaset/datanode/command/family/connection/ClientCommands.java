@@ -10,8 +10,6 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.RUNS_WHILE_PAUSED;
 import static io.redisreplicaset.datanode.command.spec.CommandFlag.STALE;
 
-import io.redisreplicaset.datanode.acl.RuleText;
-import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
@@ -20,9 +18,7 @@ import io.redisreplicaset.datanode.command.client.Tracking;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
-import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -81,7 +77,7 @@ final class ClientCommands {
                                         -3,
                                         "2.4.0",
                                         "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR,"
-                                                + " USER, SKIPME, MAXAGE.")
+                                                + " USER, SKIPME, MAXAGE, IDLE, NAME, LIB-NAME, LIB-VER, DB, IP, FLAGS.")
                                 .arguments("""
                         filter(old-format/'ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
                         [TYPE=client-type(NORMAL|MASTER@3.2.0|SLAVE|REPLICA@5.0.0|PUBSUB)@2.8.12]|
@@ -94,11 +90,7 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::kill)
                 .sub(
-                        named(
-                                        "list",
-                                        -2,
-                                        "2.4.0",
-                                        "Returns one line per connection, optionally filtered by TYPE or ID.")
+                        named("list", -2, "2.4.0", "Returns one line per connection, with the filters of CLIENT KILL.")
                                 .arguments("""
                         [TYPE=client-type(NORMAL|MASTER|REPLICA|PUBSUB)@5.0.0]
                         [ID=client-id:integer@6.2.0...]
@@ -123,7 +115,7 @@ final class ClientCommands {
                                 .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
                                 .help("<timeout> [WRITE|ALL]")
                                 .complexity("O(1)")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         ClientCommands::pause)
                 .sub(
                         named("reply", 3, "3.2.0", "Turns replies to this connection on or off, or skips the next one.")
@@ -241,18 +233,7 @@ final class ClientCommands {
     }
 
     private static void list(Invocation in) {
-        Predicate<Client> wanted = client -> true;
-        if (in.count() == 4 && in.is(2, "type")) {
-            wanted = ofType(in.text(3));
-        } else if (in.count() > 3 && in.is(2, "id")) {
-            List<Long> ids = new ArrayList<>();
-            for (int i = 3; i < in.count(); i++) {
-                ids.add(in.longArgument(i, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Invalid client ID"));
-            }
-            wanted = client -> ids.contains(client.id());
-        } else if (in.count() != 2) {
-            throw ErrorReply.syntax();
-        }
+        ClientFilter wanted = ClientFilter.ofList(in);
         // Write each line straight into the reply buffer, which enforces a size limit. With thousands of clients, the
         // list takes megabytes.
         int mark = in.reply().length();
@@ -268,26 +249,12 @@ final class ClientCommands {
         return ClientLine.of(client, in.nowMillis(), client.equals(in.client()) ? in.request() : null);
     }
 
-    private static Predicate<Client> ofType(String type) {
-        return switch (Ascii.lowerCase(type)) {
-            case "normal" ->
-                client -> client.kind() == Client.Kind.NORMAL
-                        && client.subscriptions().count() == 0;
-            case "master" -> Client::isUpstream;
-            case "replica", "slave" -> Client::isReplica;
-            case "pubsub" ->
-                client -> client.kind() == Client.Kind.NORMAL
-                        && client.subscriptions().count() > 0;
-            default -> throw new ErrorReply("ERR Unknown client type '" + type + "'");
-        };
-    }
-
     private static void kill(Invocation in) {
         if (in.count() == 3) {
             String address = in.text(2);
             Predicate<Client> atAddress =
                     client -> client.connection().remoteAddress().equals(address);
-            int killed = killAll(in, atAddress.and(client -> !isControlLink(client)), false);
+            int killed = killAll(in, atAddress.and(client -> !isControlLink(client)));
             if (killed == 0) {
                 throw new ErrorReply("ERR No such client");
             }
@@ -298,68 +265,17 @@ final class ClientCommands {
         // localhost. The `rrs local` tool uses this to simulate a network partition.
         boolean mayKillControlLink = in.is(2, "id") && in.client().connection().isLoopback();
         Predicate<Client> wanted = client -> mayKillControlLink || !isControlLink(client);
-        boolean sparesMe = true;
-        for (int i = 2; i < in.count(); i += 2) {
-            if (i + 1 == in.count()) {
-                throw ErrorReply.syntax();
-            }
-            if (in.is(i, "skipme")) {
-                sparesMe = skipMe(in, i + 1);
-            } else {
-                wanted = wanted.and(filter(in, i));
-            }
-        }
-        in.reply().integer(killAll(in, wanted, sparesMe));
+        in.reply().integer(killAll(in, wanted.and(ClientFilter.ofKill(in))));
     }
 
-    private static Predicate<Client> filter(Invocation in, int index) {
-        String value = in.text(index + 1);
-        return switch (Ascii.lowerCase(in.text(index))) {
-            case "id" -> {
-                long id = in.longArgument(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
-                yield client -> client.id() == id;
-            }
-            case "maxage" -> {
-                long seconds = in.longArgument(
-                        index + 1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR maxage is not an integer or out of range");
-                if (seconds <= 0) {
-                    throw new ErrorReply("ERR maxage should be greater than 0");
-                }
-                yield client -> (in.nowMillis() - client.createdMillis()) / 1000 >= seconds;
-            }
-            case "type" -> ofType(value);
-            case "addr" -> client -> client.connection().remoteAddress().equals(value);
-            case "laddr" -> client -> client.connection().localAddress().equals(value);
-            case "user" -> {
-                User user = in.node().access().users().find(RuleText.of(in.bytes(index + 1)));
-                if (user == null) {
-                    throw new ErrorReply("ERR No such user '" + value + "'");
-                }
-                yield client -> client.user() == user;
-            }
-            default -> throw ErrorReply.syntax();
-        };
-    }
-
-    private static boolean skipMe(Invocation in, int index) {
-        if (in.is(index, "yes")) {
-            return true;
-        }
-        if (in.is(index, "no")) {
-            return false;
-        }
-        throw ErrorReply.syntax();
-    }
-
-    private static int killAll(Invocation in, Predicate<Client> wanted, boolean sparesMe) {
+    private static int killAll(Invocation in, Predicate<Client> wanted) {
         int killed = 0;
         for (Client client : List.copyOf(in.node().clients().all())) {
-            boolean isMe = client == in.client();
-            if (!wanted.test(client) || (isMe && sparesMe)) {
+            if (!wanted.test(client)) {
                 continue;
             }
             killed++;
-            if (isMe) {
+            if (client == in.client()) {
                 client.closeAfterReply();
             } else {
                 client.kill();

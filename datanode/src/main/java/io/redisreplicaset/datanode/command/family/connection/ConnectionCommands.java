@@ -20,7 +20,9 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.login.InternalPassword;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.resp.ServerVersion;
 import java.util.Optional;
@@ -198,25 +200,21 @@ public final class ConnectionCommands {
     private static void replyHello(Invocation in, int protocol) {
         RespWriter reply = in.reply();
         reply.protocol(protocol);
-        reply.map(in.isAtSentinel() ? 6 : 7);
-        reply.bulk("server");
-        reply.bulk("redis");
-        reply.bulk("version");
-        reply.bulk(ServerVersion.REDIS_COMPATIBLE);
-        reply.bulk("proto");
-        reply.integer(protocol);
-        reply.bulk("id");
-        reply.integer(in.client().id());
-        reply.bulk("mode");
-        if (in.isAtSentinel()) {
-            reply.bulk("sentinel");
-        } else {
-            reply.bulk("standalone");
-            reply.bulk("role");
-            reply.bulk(in.node().replication().isReplica() ? "replica" : "master");
+        MapWriter fields = new MapWriter(reply);
+        fields.text("server", "redis");
+        fields.text("version", ServerVersion.REDIS_COMPATIBLE);
+        fields.integer("proto", protocol);
+        fields.integer("id", in.client().id());
+        fields.text("mode", in.isAtSentinel() ? "sentinel" : "standalone");
+        if (!in.isAtSentinel()) {
+            fields.text("role", in.node().replication().isReplica() ? "replica" : "master");
         }
-        reply.bulk("modules");
-        reply.array(0);
+        fields.field("modules").array(0);
+        String zone = in.node().settings().get(Directives.AVAILABILITY_ZONE);
+        if (!zone.isEmpty()) {
+            fields.text("availability_zone", zone);
+        }
+        fields.end();
     }
 
     private static void reset(Invocation in) {

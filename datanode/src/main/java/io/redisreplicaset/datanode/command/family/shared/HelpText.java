@@ -51,7 +51,7 @@ public final class HelpText {
         lines.add(in.text(0).toUpperCase(Locale.ROOT) + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
         text.lines().forEach(lines::add);
         lines.add("HELP");
-        lines.add("    Prints this help.");
+        lines.add("    Print this help.");
         in.reply().lines(lines);
     }
 }

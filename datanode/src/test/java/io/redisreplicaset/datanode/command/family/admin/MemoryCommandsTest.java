@@ -37,6 +37,7 @@ final class MemoryCommandsTest {
                 .contains(
                         "\"db.0\": {\"overhead.hashtable.main\": :10, \"overhead.hashtable.expires\": :0,",
                         "\"keys.count\": :1",
+                        "\"overhead.db.hashtable.lut\": :10",
                         "\"fragmentation.bytes\": :")
                 .doesNotContain("db.1");
     }

@@ -6,6 +6,8 @@ import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests CLIENT beyond what the recorded Redis transcripts cover.
 final class ClientCommandsTest {
@@ -26,7 +28,7 @@ final class ClientCommandsTest {
         assertThat(line(other))
                 .isEqualTo(
                         "\"id=2 addr=10.0.0.1:40002 laddr=10.0.0.9:6379 fd=8 name=me age=7 idle=2 flags=N db=0 sub=0 psub=0"
-                                + " ssub=0 multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0"
+                                + " ssub=0 multi=-1 watch=0 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0"
                                 + " events=r cmd=client|setname user=default redir=-1 resp=2 lib-name= lib-ver=\\n\"");
     }
 
@@ -148,5 +150,61 @@ final class ClientCommandsTest {
     void returns_the_id_of_each_client() {
         assertThat(client.send("CLIENT ID")).isEqualTo(":1");
         assertThat(other.send("CLIENT ID")).isEqualTo(":2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ID 2 77 TYPE normal",
+                "NOT-ID 1 3",
+                "NAME me IP 10.0.0.1",
+                "LIB-NAME x",
+                "NOT-DB 0",
+                "FLAGS Te",
+                "IDLE 5",
+                "MAXAGE 5 SKIPME yes USER default"
+            })
+    void list_and_kill_take_the_same_filters(String filters) {
+        other.sendPipeline(
+                "CLIENT SETNAME me",
+                "CLIENT SETINFO lib-name x",
+                "SELECT 3",
+                "CLIENT NO-TOUCH on",
+                "CLIENT NO-EVICT on");
+        node.clock.advanceMillis(5_000);
+        node.client();
+
+        assertThat(client.send("CLIENT LIST " + filters)).isEqualTo(line(other));
+        assertThat(client.send("CLIENT KILL " + filters)).isEqualTo(":1");
+        assertThat(other.isDisconnected()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NAME ", "FLAGS ", "FLAGS z", "DB 16", "IDLE 0", "NOT-IDLE 5", "NOT-ID x", "ID 2 x"})
+    void an_empty_or_invalid_filter_kills_no_client(String filters) {
+        assertThat(client.send("CLIENT KILL " + filters)).matches(":0|-ERR .*");
+        assertThat(other.isDisconnected()).isFalse();
+    }
+
+    @Test
+    void the_number_of_filters_is_limited() {
+        assertThat(client.send("CLIENT LIST" + " DB 0".repeat(1025))).startsWith("-ERR at most 1024 filters");
+    }
+
+    @Test
+    void a_pause_waits_for_the_end_of_a_pause_of_all_commands() {
+        client.send("CLIENT PAUSE 200 ALL");
+
+        assertThat(client.send("CLIENT PAUSE 20 WRITE")).isEmpty();
+        node.advanceTime(200);
+        assertThat(client.received()).isEqualTo("+OK");
+    }
+
+    @Test
+    void hello_and_info_show_the_availability_zone() {
+        client.send("CONFIG SET availability-zone west");
+
+        assertThat(client.send("HELLO 3")).endsWith("\"availability_zone\": \"west\"}");
+        assertThat(client.send("INFO server")).contains("availability_zone:west");
     }
 }

@@ -32,7 +32,7 @@ final class HelpTextTest {
         assertThat(help.getFirst())
                 .isEqualTo("[+" + command.name().toUpperCase(Locale.ROOT)
                         + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");
-        assertThat(help).endsWith("HELP", "    Prints this help.]");
+        assertThat(help).endsWith("HELP", "    Print this help.]");
         command.subcommands().forEach((name, sub) -> {
             String word = name.toUpperCase(Locale.ROOT);
             if (!REFUSED.contains(sub.name())) {

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayDeque;
@@ -8,48 +10,71 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/// SLOWLOG: the most recent slow commands, newest first.
-public final class SlowLog {
+/// The most recent commands whose duration or size reached a threshold, newest first.
+public final class CommandLog {
     private static final int MAX_ARGUMENTS = 32;
     private static final int MAX_ARGUMENT_BYTES = 128;
-
-    /// Caps the slow log at 1/16 of the heap, however large `slowlog-max-len` is.
-    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private static final int ENTRY_BYTES = 192;
     private static final int ARGUMENT_BYTES = 32;
 
+    /// @param amount microseconds or bytes, depending on the log
     /// @param arguments truncated as in Redis
-    public record SlowCommand(
-            long id, long unixSeconds, long micros, List<byte[]> arguments, String clientAddress, String clientName) {}
+    public record LoggedCommand(
+            long id, long unixSeconds, long amount, List<byte[]> arguments, String clientAddress, String clientName) {}
 
-    private final Deque<SlowCommand> records = new ArrayDeque<>();
+    private final Deque<LoggedCommand> records = new ArrayDeque<>();
+    private final long maxHeapBytes;
+    private long threshold = Long.MAX_VALUE;
+    private long maxLength;
     private long nextId;
     private long heapBytes;
 
-    /// @param in the finished command; its password arguments are redacted
-    public void add(Invocation in, Request request, long unixSeconds, long micros, long maxLength) {
-        if (maxLength == 0) {
-            return;
-        }
-        records.addFirst(new SlowCommand(
-                nextId++,
-                unixSeconds,
-                micros,
-                shorten(in, request),
-                in.client().connection().remoteAddress(),
-                in.client().name()));
-        heapBytes += heapBytes(records.getFirst());
-        trim(maxLength);
+    /// @param maxHeapBytes caps the log, however large its configured length is
+    CommandLog(long maxHeapBytes) {
+        this.maxHeapBytes = maxHeapBytes;
     }
 
-    public void trim(long maxLength) {
-        while (records.size() > maxLength || heapBytes > MAX_HEAP_BYTES) {
+    /// @param amount the smallest amount that is logged; negative to log nothing
+    public void threshold(long amount) {
+        threshold = amount < 0 ? Long.MAX_VALUE : amount;
+    }
+
+    /// Sets the number of entries to keep, and drops older ones.
+    public void maxLength(long entries) {
+        maxLength = Math.max(0, entries);
+        trim();
+    }
+
+    /// Logs a finished command, with its passwords redacted, if `amount` reaches the threshold.
+    void offer(Invocation in, Client caller, long amount) {
+        if (amount >= threshold) {
+            add(in, caller, amount);
+        }
+    }
+
+    private void add(Invocation in, Client caller, long amount) {
+        if (maxLength == 0 || in.spec().has(CommandFlag.SKIP_SLOWLOG)) {
+            return;
+        }
+        records.addFirst(new LoggedCommand(
+                nextId++,
+                in.nowMillis() / 1000,
+                amount,
+                shorten(in, in.request()),
+                caller.connection().remoteAddress(),
+                caller.name()));
+        heapBytes += heapBytes(records.getFirst());
+        trim();
+    }
+
+    private void trim() {
+        while (records.size() > maxLength || heapBytes > maxHeapBytes) {
             heapBytes -= heapBytes(records.removeLast());
         }
     }
 
-    private static long heapBytes(SlowCommand entry) {
+    private static long heapBytes(LoggedCommand entry) {
         long bytes = ENTRY_BYTES + (long) entry.clientName().length();
         for (byte[] argument : entry.arguments()) {
             bytes += ARGUMENT_BYTES + argument.length;
@@ -57,7 +82,7 @@ public final class SlowLog {
         return bytes;
     }
 
-    public List<SlowCommand> latest(int count) {
+    public List<LoggedCommand> latest(int count) {
         return records.stream().limit(count).toList();
     }
 
