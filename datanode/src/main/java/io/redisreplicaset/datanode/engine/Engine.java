@@ -559,10 +559,10 @@ public final class Engine {
     /// that clients have not read yet is still buffered.
     public void outputIsSent() {
         if (wantsSample) {
-            wantsSample = false;
             memoryLimits.use().sample();
         }
-        clientEviction.keepWithinLimit();
+        clientEviction.keepWithinLimit(wantsSample);
+        wantsSample = false;
         diagnostics.stats().busyMillis += diagnostics.busy().end(iterationTimer.end());
     }
 

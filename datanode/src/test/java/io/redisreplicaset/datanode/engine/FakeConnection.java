@@ -27,6 +27,7 @@ public final class FakeConnection implements Connection {
     public boolean freesLater;
 
     public int inputBytes;
+    public long sharedOutputBytes;
 
     public FakeConnection(String remoteAddress) {
         this.remoteAddress = remoteAddress;
@@ -72,6 +73,11 @@ public final class FakeConnection implements Connection {
     @Override
     public int inputBytes() {
         return inputBytes;
+    }
+
+    @Override
+    public long sharedOutputBytes() {
+        return sharedOutputBytes;
     }
 
     @Override

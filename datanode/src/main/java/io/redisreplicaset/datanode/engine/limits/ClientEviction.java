@@ -39,30 +39,36 @@ public final class ClientEviction implements MemoryPressure.Clients {
     }
 
     /// Evicts clients if the limit is exceeded. Call after flushing output, so that only unsent bytes count.
-    public void keepWithinLimit() {
+    ///
+    /// @param checksAll whether to visit every client. Only that finds large values that are sent without a copy
+    public void keepWithinLimit(boolean checksAll) {
         BytesOrPercent configured = env.settings().get(Directives.MAX_MEMORY_CLIENTS);
         if (configured.isNone()) {
             return;
         }
         long max = Math.max(MIN_BYTES, configured.bytesOf(use.maxBytes()));
-        if (use.clientBytes() <= max) {
+        if (!checksAll && use.clientBytes() <= max) {
             return;
         }
         use.recountClients();
-        if (use.clientBytes() > max) {
-            evict(max);
+        long total =
+                clients.all().stream().mapToLong(ClientEviction::bufferedBytes).sum();
+        if (total > max) {
+            evict(total - max);
         }
     }
 
-    private void evict(long max) {
+    private void evict(long excessBytes) {
         List<Client> largestFirst = clients.all().stream()
                 .filter(ClientEviction::isEvictable)
-                .sorted(Comparator.comparingLong(Client::countedBytes).reversed())
+                .sorted(Comparator.comparingLong(ClientEviction::bufferedBytes).reversed())
                 .toList();
+        long freed = 0;
         for (Client client : largestFirst) {
-            if (use.clientBytes() <= max) {
+            if (freed >= excessBytes) {
                 return;
             }
+            freed += bufferedBytes(client);
             env.log()
                     .notice("Evicting client: "
                             + ClientLine.of(client, env.clock().unixMillis()));
@@ -103,9 +109,12 @@ public final class ClientEviction implements MemoryPressure.Clients {
         return !largestFirst.isEmpty();
     }
 
+    private static long bufferedBytes(Client client) {
+        return client.countedBytes() + client.connection().sharedOutputBytes();
+    }
+
     private static long bytesOf(Client client) {
-        return client.countedBytes()
-                + client.connection().sharedOutputBytes()
+        return bufferedBytes(client)
                 + (client.blockReason() instanceof BlockReason.Postponed wait
                         ? wait.request().argumentBytes()
                         : 0);
@@ -123,6 +132,6 @@ public final class ClientEviction implements MemoryPressure.Clients {
         return client.kind() == Client.Kind.NORMAL
                 && !client.isNoEvict()
                 && !client.isControl()
-                && client.countedBytes() > 0;
+                && bufferedBytes(client) > 0;
     }
 }

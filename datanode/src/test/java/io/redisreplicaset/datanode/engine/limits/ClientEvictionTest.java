@@ -103,4 +103,16 @@ final class ClientEvictionTest {
         client.disconnect();
         assertThat(node.core.memoryLimits().use().usedBytes()).isEqualTo(before);
     }
+
+    @Test
+    void unread_large_values_count_although_they_are_not_copied() {
+        ClientUnderTest reader = node.client();
+        reader.connection.pendingBytes = 5 * MB;
+        reader.connection.sharedOutputBytes = 5 * MB;
+
+        node.advanceTime(200);
+
+        assertThat(reader.isDisconnected()).isTrue();
+        assertThat(other.isDisconnected()).isFalse();
+    }
 }
