@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,10 +64,24 @@ public final class ConfigRewriter {
     ///
     /// @param users one line per ACL user
     public static List<String> withUsers(List<String> lines, List<String> users) {
+        return replace(lines, ConfigText.Line::isUser, users);
+    }
+
+    /// Replaces the lines of one directive with its current value.
+    public static List<String> withSetting(List<String> lines, Settings settings, Directive<?> directive) {
+        return replace(
+                lines,
+                line -> directive.equals(Directives.find(line.name())),
+                linesOf(settings, directive, directive.name()));
+    }
+
+    /// Puts the replacements where the outdated lines were, and appends those that are left over.
+    private static List<String> replace(
+            List<String> lines, Predicate<ConfigText.Line> isOutdated, List<String> replacements) {
         List<String> result = new ArrayList<>();
-        Iterator<String> left = users.iterator();
+        Iterator<String> left = replacements.iterator();
         for (String text : lines) {
-            if (ConfigText.setting(text).filter(ConfigText.Line::isUser).isEmpty()) {
+            if (ConfigText.setting(text).filter(isOutdated).isEmpty()) {
                 result.add(text);
             } else if (left.hasNext()) {
                 result.add(left.next());

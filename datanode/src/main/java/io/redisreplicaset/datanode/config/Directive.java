@@ -82,6 +82,15 @@ public final class Directive<T> {
         return hasEffect;
     }
 
+    public boolean accepts(String word) {
+        try {
+            type.parse(List.of(word));
+            return true;
+        } catch (ConfigException invalid) {
+            return false;
+        }
+    }
+
     public boolean takesManyWords() {
         return type.takesManyWords();
     }

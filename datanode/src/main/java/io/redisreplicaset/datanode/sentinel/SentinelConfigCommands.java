@@ -1,18 +1,24 @@
 package io.redisreplicaset.datanode.sentinel;
 
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The SENTINEL subcommands that change options. Each request applies all its changes or none.
 final class SentinelConfigCommands {
     private static final String AFTER_ELECTION = "crash-after-election";
     private static final String AFTER_PROMOTION = "crash-after-promotion";
+
+    /// Not an [Option], because the file has it as a server directive instead of a `sentinel` line.
+    private static final String LOG_LEVEL = Directives.LOG_LEVEL.name();
 
     private final SentinelContext self;
 
@@ -77,37 +83,85 @@ final class SentinelConfigCommands {
     }
 
     RespValue config(List<String> words) {
-        if (words.getFirst().equalsIgnoreCase("set") && words.size() == 3) {
-            return configure(words.get(1), words.get(2));
+        List<String> arguments = words.subList(1, words.size());
+        if (words.getFirst().equalsIgnoreCase("get")) {
+            return configGet(arguments);
         }
-        if (!words.getFirst().equalsIgnoreCase("get") || words.size() != 2) {
-            throw new SentinelException("ERR SENTINEL CONFIG takes GET <pattern>, or SET <option> <value>");
+        if (words.getFirst().equalsIgnoreCase("set") && arguments.size() >= 2) {
+            return configSet(arguments);
         }
-        Fields fields = new Fields();
-        String pattern = Ascii.lowerCase(words.get(1));
-        for (Option option : Option.values()) {
-            if (option.scope == Option.Scope.SENTINEL && Fields.matches(pattern, option.word())) {
-                fields.add(option.word(), self.options.text(option));
-            }
-        }
-        return fields.reply();
+        throw new SentinelException("ERR SENTINEL CONFIG takes " + Subcommand.CONFIG.usage());
     }
 
-    private RespValue configure(String name, String value) {
-        Option option = Option.named(name)
-                .filter(known -> known.scope == Option.Scope.SENTINEL)
-                .orElseThrow(() -> new SentinelException("ERR Invalid argument '" + name + "' to SENTINEL CONFIG SET"));
+    /// The current value of each option of SENTINEL CONFIG, by name.
+    private Map<String, String> globalOptions() {
+        Fields all = new Fields();
+        Stream.of(Option.values())
+                .filter(option -> option.scope == Option.Scope.SENTINEL)
+                .forEach(option -> all.add(option.word(), self.options.text(option)));
+        return all.add(LOG_LEVEL, self.disk.logLevel()).asMap();
+    }
+
+    private RespValue configGet(List<String> patterns) {
+        Map<String, String> options = globalOptions();
+        Fields matching = new Fields();
+        for (String pattern : patterns) {
+            options.forEach((name, value) -> {
+                if (Fields.matches(Ascii.lowerCase(pattern), name)) {
+                    matching.add(name, value);
+                }
+            });
+        }
+        return matching.reply();
+    }
+
+    private RespValue configSet(List<String> words) {
+        Set<String> known = globalOptions().keySet();
+        Set<String> seen = new HashSet<>();
+        List<Runnable> changes = new ArrayList<>();
+        for (int at = 0; at < words.size(); at += 2) {
+            String name = words.get(at);
+            if (!known.contains(Ascii.lowerCase(name))) {
+                throw new SentinelException("ERR Invalid argument '" + name + "' to SENTINEL CONFIG SET");
+            }
+            if (!seen.add(Ascii.lowerCase(name))) {
+                throw new SentinelException("ERR Duplicate argument '" + name + "' to SENTINEL CONFIG SET");
+            }
+            if (at + 1 == words.size()) {
+                throw new SentinelException("ERR Missing argument '" + name + "' value");
+            }
+            String value = words.get(at + 1);
+            changes.add(name.equalsIgnoreCase(LOG_LEVEL) ? logLevelChange(name, value) : globalChange(name, value));
+        }
+        changes.forEach(Runnable::run);
+        return self.saveAndConfirm();
+    }
+
+    private Runnable logLevelChange(String name, String value) {
+        if (!Directives.LOG_LEVEL.accepts(value)) {
+            throw invalidValue(name, value);
+        }
+        return () -> self.disk.logLevel(value);
+    }
+
+    private Runnable globalChange(String name, String value) {
+        Option option = Option.named(name).orElseThrow();
         if (!option.accepts(value, self.disk)) {
-            throw new SentinelException("ERR Invalid value '" + value + "' to SENTINEL CONFIG SET '" + name + "'");
+            throw invalidValue(name, value);
         }
         if (option == Option.RESOLVE_HOSTNAMES && value.equalsIgnoreCase("no")) {
             self.groups.values().forEach(this::requireIpAddress);
         }
-        self.options.set(option, value);
-        if (option.kind == Option.Kind.LOGIN) {
-            self.peerPingMonitors.values().forEach(pingMonitor -> pingMonitor.link.close());
-        }
-        return self.saveAndConfirm();
+        return () -> {
+            self.options.set(option, value);
+            if (option.kind == Option.Kind.LOGIN) {
+                self.peerPingMonitors.values().forEach(pingMonitor -> pingMonitor.link.close());
+            }
+        };
+    }
+
+    private static SentinelException invalidValue(String name, String value) {
+        return new SentinelException("ERR Invalid value '" + value + "' to SENTINEL CONFIG SET '" + name + "'");
     }
 
     /// Rejects turning `resolve-hostnames` off while a master is known only by hostname, because the next startup

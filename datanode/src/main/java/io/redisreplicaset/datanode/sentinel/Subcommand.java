@@ -5,7 +5,11 @@ import java.util.Locale;
 /// The SENTINEL subcommands, except HELP, whose reply is generated from this table.
 public enum Subcommand {
     CKQUORUM(3, "2.8.4", "<master-name>", "Checks whether enough Sentinels are reachable for a failover."),
-    CONFIG(-4, "6.2.0", "GET <pattern> | SET <option> <value>", "Shows or changes options of this Sentinel."),
+    CONFIG(
+            -4,
+            "6.2.0",
+            "GET <pattern> [<pattern> ...] | SET <option> <value> [<option> <value> ...]",
+            "Shows or changes options of this Sentinel."),
     DEBUG(-2, "7.0.0", "[<period> <milliseconds> ...]", "Shows or changes Sentinel's intervals and timeouts."),
     FAILOVER(3, "2.8.4", "<master-name>", "Promotes a replica without asking other Sentinels."),
     FLUSHCONFIG(2, "2.8.4", "", "Writes the configuration file now."),

@@ -1,6 +1,6 @@
 /// Sentinel: monitors masters and their replicas, agrees with other Sentinels that a master is down, and promotes a
 /// replica. A pure state machine that turns messages and time into effects. It speaks the protocol of redis-sentinel
-/// 7.0, so both implementations can form one quorum.
+/// 7.4, so both implementations can form one quorum.
 ///
 /// ```
 ///   up --silent for down-after--> SDOWN --a quorum agrees--> ODOWN --start delay--> new epoch, votes

@@ -198,6 +198,7 @@ final class DataNode {
                 ? Optional.empty()
                 : Optional.of(new SentinelService(
                         core.env(),
+                        config,
                         core.clientState().pubSub(),
                         core.clientState().access(),
                         loop,

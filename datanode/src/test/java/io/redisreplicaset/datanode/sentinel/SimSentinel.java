@@ -24,6 +24,7 @@ final class SimSentinel extends World.Endpoint implements SentinelDisk {
     boolean diskIsFull;
     long frozenUntil;
     private long candidateIn;
+    private String logLevel = "notice";
 
     SimSentinel(World world, int port, List<String> file) {
         super(world, port);
@@ -137,6 +138,16 @@ final class SimSentinel extends World.Endpoint implements SentinelDisk {
     public boolean save(List<List<String>> lines) {
         file = diskIsFull ? file : SentinelFile.rewrite(file, lines);
         return !diskIsFull;
+    }
+
+    @Override
+    public String logLevel() {
+        return logLevel;
+    }
+
+    @Override
+    public void logLevel(String level) {
+        logLevel = level;
     }
 
     @Override

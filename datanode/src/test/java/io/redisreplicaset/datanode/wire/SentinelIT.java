@@ -121,6 +121,24 @@ final class SentinelIT {
     }
 
     @Test
+    void a_changed_log_level_applies_at_once_and_is_saved() throws IOException {
+        Server sentinel = sentinel("sentinel.conf", "loglevel verbose\n");
+        int port = sentinel.port();
+        assertThat(ask(port, "SENTINEL", "CONFIG", "GET", "loglevel")).isEqualTo("[loglevel, verbose]");
+
+        ask(port, "SENTINEL", "CONFIG", "SET", "loglevel", "nothing");
+        ask(port, "SENTINEL", "MONITOR", "unlogged", "127.0.0.1", "" + port, "1");
+        ask(port, "SENTINEL", "CONFIG", "SET", "loglevel", "WARNING");
+        ask(port, "SENTINEL", "REMOVE", "unlogged");
+
+        sentinel.awaitLog("-monitor");
+        assertThat(sentinel.log()).doesNotContain("+monitor");
+        assertThat(Files.readAllLines(directory.resolve("sentinel.conf")))
+                .filteredOn(line -> line.contains("loglevel"))
+                .containsExactly("loglevel warning");
+    }
+
+    @Test
     void a_sentinel_has_users_and_leaves_the_data_in_its_directory_alone() throws IOException {
         Path snapshot = Files.writeString(directory.resolve("dump.rdb"), "of a server");
         Server sentinel = sentinel("sentinel.conf", "appendonly yes\nuser app on >secret +sentinel|masters\n");
@@ -133,6 +151,7 @@ final class SentinelIT {
             assertThat(wire.callText("HELLO", "3", "AUTH", "default", PASSWORD)).contains("mode, sentinel");
             assertThat(wire.callText("SET", "key", "value")).contains("unknown command");
             assertThat(wire.callText("COMMAND", "DOCS")).contains("sentinel|ckquorum");
+            assertThat(wire.callText("CLIENT", "SETINFO", "LIB-NAME", "test")).contains("OK");
             wire.send("SHUTDOWN", "SAVE");
             sentinel.awaitExit();
         }

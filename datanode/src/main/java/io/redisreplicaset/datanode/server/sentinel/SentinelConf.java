@@ -1,8 +1,12 @@
 package io.redisreplicaset.datanode.server.sentinel;
 
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.config.ConfigRewriter;
 import io.redisreplicaset.datanode.config.ConfigText;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.sentinel.SentinelDisk;
@@ -19,15 +23,23 @@ import java.util.Optional;
 /// The `sentinel.conf` on disk.
 final class SentinelConf implements SentinelDisk {
     private final NodeLog log;
+    private final Settings settings;
+    private final ConfigControl configControl;
     private final AccessControl access;
     private final ConfigOnDisk file;
     private final Path directory;
     private List<String> lastWritten = List.of();
     private boolean isFailing;
 
+    /// The file's `loglevel` is left alone until a command changes it, so that a command-line option is not saved.
+    private boolean isLogLevelChanged;
+
     /// @param directory the base directory for relative script paths
-    SentinelConf(NodeLog log, AccessControl access, ConfigOnDisk file, Path directory) {
-        this.log = log;
+    SentinelConf(
+            Environment env, ConfigControl configControl, AccessControl access, ConfigOnDisk file, Path directory) {
+        this.log = env.log();
+        this.settings = env.settings();
+        this.configControl = configControl;
         this.access = access;
         this.file = file;
         this.directory = directory;
@@ -37,6 +49,9 @@ final class SentinelConf implements SentinelDisk {
     public boolean save(List<List<String>> lines) {
         try {
             List<String> text = ConfigRewriter.withUsers(SentinelFile.rewrite(read(), lines), access.linesForConfig());
+            if (isLogLevelChanged) {
+                text = ConfigRewriter.withSetting(text, settings, Directives.LOG_LEVEL);
+            }
             file.write(text);
             lastWritten = text;
             if (isFailing) {
@@ -65,6 +80,17 @@ final class SentinelConf implements SentinelDisk {
         } catch (NoSuchFileException removed) {
             return lastWritten;
         }
+    }
+
+    @Override
+    public String logLevel() {
+        return settings.get(Directives.LOG_LEVEL);
+    }
+
+    @Override
+    public void logLevel(String level) {
+        configControl.set(List.of(Directives.LOG_LEVEL.name(), level), false);
+        isLogLevelChanged = true;
     }
 
     @Override

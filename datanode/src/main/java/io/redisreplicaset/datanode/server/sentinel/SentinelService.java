@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server.sentinel;
 
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.family.sentinel.SentinelCommands;
 import io.redisreplicaset.datanode.command.notify.PubSub;
@@ -44,6 +45,7 @@ public final class SentinelService implements EventLoopTask {
     /// @throws ConfigException a `sentinel` directive is invalid
     public SentinelService(
             Environment env,
+            ConfigControl configControl,
             PubSub pubSub,
             AccessControl access,
             MainEventLoop loop,
@@ -61,7 +63,7 @@ public final class SentinelService implements EventLoopTask {
                 new SentinelMachine.Identity(
                         env.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
                 config,
-                new SentinelConf(env.log(), access, file, directory),
+                new SentinelConf(env, configControl, access, file, directory),
                 env.random(),
                 env.clock().nanos() / NANOS_PER_MILLI);
         links = new SentinelLinks(loop, settings, this::machine);

@@ -55,7 +55,7 @@ public final class SentinelCommands {
         this.readiness = readiness;
     }
 
-    /// Builds the command table for running as a Sentinel, with the same commands as redis-sentinel 7.0.
+    /// Builds the command table for running as a Sentinel, with the same commands as redis-sentinel 7.4.
     ///
     /// @param ofNode a data node's command table. Shared commands such as AUTH are taken from it, and may be
     ///     modified
@@ -66,7 +66,7 @@ public final class SentinelCommands {
                 .table(ofNode)
                 .add(named(ofNode, "acl"))
                 .add(like(ofNode, "shutdown").flags(ADMIN).runs(SentinelCommands::shutdown));
-        named(table, "client").removeSubcommands(Set.of("no-touch", "setinfo")::contains);
+        named(table, "client").removeSubcommands("no-touch"::equals);
         return table;
     }
 
