@@ -67,16 +67,24 @@ public final class PeerServer implements Server {
                 System.getenv().getOrDefault("RRS_VALKEY_SERVER", "/usr/bin/valkey-server"), directory, directives);
     }
 
-    /// Starts a release of Redis, such as `8.8`, that config/test/tools has installed. Skips the test if it is missing.
+    /// Starts a release of Valkey, such as `8.0`, that config/test/tools has installed. Skips the test without it.
+    public static PeerServer valkey(String release, Path directory, String... directives) throws IOException {
+        return installed(cachedProgram("valkey", release), directory, directives);
+    }
+
+    /// Starts a release of Redis, such as `8.8`, that config/test/tools has installed. Skips the test without it.
     public static PeerServer redis(String release, Path directory, String... directives) throws IOException {
+        return installed(cachedProgram("redis", release), directory, directives);
+    }
+
+    private static String cachedProgram(String product, String release) {
         String cache = System.getenv().getOrDefault("RRS_CLUSTER_HOME", System.getenv("HOME") + "/.cache/rrs-cluster");
-        return installed(cache + "/redis-" + release + "/bin/redis-server", directory, directives);
+        return "%s/%s-%s/bin/%s-server".formatted(cache, product, release, product);
     }
 
     private static PeerServer installed(String program, Path directory, String... directives) throws IOException {
         assumeTrue(
-                Files.isExecutable(Path.of(program)),
-                "no " + program + "; with micromamba, make test-all installs that of conda-forge");
+                Files.isExecutable(Path.of(program)), "no " + program + "; with micromamba, make test-all installs it");
         return launch(program, freePort(), directory, directives);
     }
 
@@ -91,9 +99,11 @@ public final class PeerServer implements Server {
                 "--dir",
                 directory.toString(),
                 "--save",
-                "",
-                "--enable-debug-command",
-                "yes"));
+                ""));
+        // Redis 6.2 always allows DEBUG, and refuses the directive.
+        if (!program.equals(cachedProgram("redis", "6.2"))) {
+            command.addAll(List.of("--enable-debug-command", "yes"));
+        }
         command.addAll(List.of(directives));
         return run(command, port, directory, "Ready to accept connections");
     }

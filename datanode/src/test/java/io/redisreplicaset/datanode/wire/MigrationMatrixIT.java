@@ -5,47 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.check.CheckRun;
 import io.redisreplicaset.datanode.login.Seals;
-import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Moves data from each supported server by snapshot, AOF directory, REPLICAOF and import, and compares it.
+/// Moves data from each supported server by snapshot, AOF, REPLICAOF and import, and compares it.
 final class MigrationMatrixIT {
     private static final String[] DIRECTIVES = {"--appendonly", "yes", "--repl-diskless-sync-delay", "0"};
-    private static final String EXPIRING = "expiring-fields";
-
-    enum Source {
-        REDIS_7_0,
-        REDIS_7_4,
-        REDIS_8_8,
-        VALKEY
-    }
 
     @TempDir
     Path directory = Path.of("");
 
     private final MixedWrites writes = new MixedWrites();
 
-    private Server start(Source source) throws IOException {
-        Path own = Files.createDirectories(directory.resolve("source"));
-        return switch (source) {
-            case REDIS_7_0 -> Program.REDIS.start(directory, "source", DIRECTIVES);
-            case REDIS_7_4 -> PeerServer.redis("7.4", own, DIRECTIVES);
-            case REDIS_8_8 -> PeerServer.redis("8.8", own, DIRECTIVES);
-            case VALKEY -> PeerServer.valkey(own, DIRECTIVES);
-        };
+    private Server start(MigrationSource source) throws IOException {
+        return source.start(Files.createDirectories(directory.resolve("source")), DIRECTIVES);
     }
 
     private static String call(Server server, String command) {
@@ -56,37 +43,58 @@ final class MigrationMatrixIT {
         }
     }
 
-    private void write(Source source, Server server, String field) {
+    private void write(MigrationSource source, Server server) {
         writes.write(server, 150);
-        if (source != Source.REDIS_7_0) {
-            call(server, "HSET " + EXPIRING + " " + field + " value");
-            call(server, "HEXPIRE " + EXPIRING + " 100000 FIELDS 1 " + field);
+        for (LaterWrites later : LaterWrites.values()) {
+            if (source.has(later)) {
+                writes.write(server, 1, later.templates());
+            }
         }
     }
 
-    /// Describes each key and its TTL. Servers disagree on the digest of a hash with field TTLs, so that one is read.
-    private static Map<String, String> content(Server server) {
+    /// Describes each key and its TTL. Servers disagree on the digest of a hash with field TTLs, so those are read.
+    private static Map<String, String> content(MigrationSource source, Server server) {
+        boolean isBefore7 = source == MigrationSource.REDIS_6_2;
         Map<String, String> content = new HashMap<>();
         try (var client = server.client()) {
             for (String key : client.keys("*")) {
-                String value = key.equals(EXPIRING)
-                        ? client.hmget(key, "early", "late")
-                                + call(server, "HPEXPIRETIME " + key + " FIELDS 2 early late")
+                String value = key.startsWith(LaterWrites.EXPIRING_HASH)
+                        ? new TreeMap<>(client.hgetAll(key))
+                                + call(server, "HPEXPIRETIME " + key + " " + LaterWrites.EXPIRING_FIELDS)
                         : call(server, "DEBUG DIGEST-VALUE " + key);
-                content.put(key, value + client.pexpireTime(key));
+                // Redis 6.2 replicates relative TTLs, so a replica's expiry time is later by the replication lag.
+                long expiry = isBefore7 ? Math.round(client.ttl(key) / 1000.0) : client.pexpireTime(key);
+                content.put(key, value + expiry);
             }
         }
-        for (String command : List.of("XPENDING stream group", "FUNCTION LIST")) {
-            content.put(command, call(server, command));
+        content.put("pending entries", call(server, "XPENDING stream group"));
+        if (!isBefore7) {
+            content.put("functions", call(server, "FUNCTION LIST"));
         }
         return content;
     }
 
-    private static void awaitContent(String way, Server node, Map<String, String> expected) {
+    private static void awaitContent(String way, MigrationSource source, Server node, Map<String, String> expected) {
         Awaitility.await(way)
                 .atMost(Server.TIMEOUT)
+                .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(content(node)).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(content(source, node)).containsExactlyInAnyOrderEntriesOf(expected));
+    }
+
+    /// Expects `--check` to accept every key. Resets the command statistics, so that only the data is judged.
+    private static void assertCheckPasses(Server server) {
+        call(server, "CONFIG RESETSTAT");
+        String summary = "Supported keys: " + call(server, "DBSIZE") + ". Findings: 0.";
+        assertThat(CheckRun.of("redis://127.0.0.1:" + server.port())).isEqualTo(new CheckRun(0, List.of(summary), ""));
+    }
+
+    private void assertFollows(MigrationSource source, Server old, Server node) {
+        awaitContent("full sync", source, node, content(source, old));
+        write(source, old);
+        awaitContent("stream", source, node, content(source, old));
+        // A failed command would be hidden by the full sync that follows it.
+        assertThat(node.info("unexpected_error_replies")).isEqualTo("0");
     }
 
     /// Sends what the operator sends for `spec.source`.
@@ -105,15 +113,12 @@ final class MigrationMatrixIT {
 
     @ParameterizedTest
     @EnumSource
-    void the_data_is_equal_whichever_way_it_moves(Source source) throws IOException {
+    void the_data_is_equal_whichever_way_it_moves(MigrationSource source) throws IOException {
         Map<String, String> expected;
         try (Server old = start(source)) {
             MixedWrites.prepare(old);
-            write(source, old, "early");
-            CheckRun check = CheckRun.of("redis://127.0.0.1:" + old.port());
-            assertThat(check)
-                    .isEqualTo(
-                            new CheckRun(0, List.of("Supported keys: " + call(old, "DBSIZE") + ". Findings: 0."), ""));
+            write(source, old);
+            assertCheckPasses(old);
             old.awaitInfo("rdb_bgsave_in_progress", "0");
             call(old, "SAVE");
             call(old, "BGREWRITEAOF");
@@ -122,35 +127,36 @@ final class MigrationMatrixIT {
                     directory.resolve("source/dump.rdb"),
                     Files.createDirectory(directory.resolve("node")).resolve("dump.rdb"));
 
-            try (Server node = Program.NODE.start(directory, "node");
-                    MemberSet set = MemberSet.start(directory, 1)) {
-                awaitContent("snapshot", node, content(old));
+            try (Server node = Program.NODE.start(directory, "node")) {
+                awaitContent("snapshot", source, node, content(source, old));
                 call(node, "FLUSHALL");
                 node.follow(old);
-                Server member = importInto(set, old);
-                awaitContent("full sync", node, content(old));
-                awaitContent("full sync of an import", member, content(old));
-
-                write(source, old, "late");
-                expected = content(old);
-                awaitContent("stream", node, expected);
-                awaitContent("stream of an import", member, expected);
-                // A failed command would be hidden by the full sync that follows it.
-                assertThat(List.of(node, member))
-                        .map(each -> each.info("unexpected_error_replies"))
-                        .containsOnly("0");
+                assertFollows(source, old, node);
             }
+            expected = content(source, old);
             old.shutDown();
         }
         Files.delete(directory.resolve("source/dump.rdb"));
         try (Server node = Program.NODE.start(directory, "source", DIRECTIVES)) {
-            awaitContent("AOF", node, expected);
+            awaitContent("AOF", source, node, expected);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_7_0", "REDIS_7_4", "REDIS_8_8", "VALKEY_9_1"})
+    void an_import_has_equal_data(MigrationSource source) throws IOException {
+        try (Server old = start(source);
+                MemberSet set = MemberSet.start(directory, 1)) {
+            MixedWrites.prepare(old);
+            write(source, old);
+
+            assertFollows(source, old, importInto(set, old));
         }
     }
 
     @Test
     void a_replica_logs_what_it_drops_and_is_down_while_it_lacks_a_key() throws IOException {
-        try (Server old = start(Source.REDIS_8_8);
+        try (Server old = start(MigrationSource.REDIS_8_8);
                 Server node = Program.NODE.start(directory, "node")) {
             call(old, "XGROUP CREATE jobs group 0 MKSTREAM");
             String id = call(old, "XADD jobs IDMP producer message * field value");
@@ -176,7 +182,7 @@ final class MigrationMatrixIT {
 
     @Test
     void the_check_of_a_server_needs_only_the_permissions_of_an_import() throws IOException {
-        try (Server old = start(Source.REDIS_8_8)) {
+        try (Server old = start(MigrationSource.REDIS_8_8)) {
             call(old, "ACL SETUSER importer on >secret +psync +replconf +info");
             call(old, "VADD vectors VALUES 2 1 2 element");
             String url = "redis://importer@127.0.0.1:" + old.port();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
-/// Writes values of every type, with the commands of Redis 7.0.
+/// Writes values of every type, with the commands of Redis 6.2.
 final class MixedWrites {
     /// Write templates: `#` is the round number and `%` is that number modulo 3. Several depend on randomness or
     /// the clock, so a replica must apply their effects instead of evaluating them again.
@@ -30,6 +30,7 @@ final class MixedWrites {
 
     private int round;
 
+    /// Creates the consumer group that the writes need, and a function if the server has functions.
     static void prepare(Server server) {
         try (Wire client = server.wire()) {
             client.callText("XGROUP", "CREATE", "stream", "group", "0", "MKSTREAM");
@@ -41,14 +42,19 @@ final class MixedWrites {
     }
 
     void write(Server server, int rounds) {
+        write(server, rounds, WRITES);
+    }
+
+    /// @param templates in the format of [#WRITES]
+    void write(Server server, int rounds, List<String> templates) {
         try (Wire client = server.wire()) {
             for (int i = 0; i < rounds; i++, round++) {
-                for (String line : WRITES) {
+                for (String line : templates) {
                     client.send(line.replace("#", "" + round)
                             .replace("%", "" + round % 3)
                             .split(" ", -1));
                 }
-                for (String line : WRITES) {
+                for (String line : templates) {
                     assertThat(client.readText()).as(line).doesNotStartWith("-");
                 }
             }
