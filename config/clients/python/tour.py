@@ -7,12 +7,8 @@ import time
 import redis
 import redis.asyncio
 from redis.cache import CacheConfig
-from redis.connection import CacheProxyConnection
 
 PORT = int(sys.argv[1])
-
-# It asks for a newer server by its number, though the commands that it needs for its cache are those of Redis 6.
-CacheProxyConnection.MIN_ALLOWED_VERSION = "7.0.0"
 
 
 def same(got, wanted):
@@ -135,7 +131,10 @@ def channels(r):
 def caching(r):
     with client(3, cache_config=CacheConfig()) as cached:
         r.set("key", "old")
-        same([cached.get("key"), cached.get("key")], ["old", "old"])
+        same(cached.get("key"), "old")
+        hits = r.info("stats")["keyspace_hits"]
+        same(cached.get("key"), "old")
+        same(r.info("stats")["keyspace_hits"], hits)  # the second GET did not reach the server
         same(cached.get_cache().size, 1)
         r.set("key", "new")
         until(lambda: cached.get("key") == "new")
