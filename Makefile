@@ -93,19 +93,23 @@ cluster-down: ## Stop the local cluster and delete its containers and data.
 	@config/cluster/down
 
 .PHONY: compat
-compat: build ## Run the test suite of Redis 7.0.15 itself against the node, alone and mixed with real servers.
+compat: build ## Run the test suites of Redis 7.0 and Valkey 8.1 against the node, alone and mixed with real servers.
 	@config/compat/run
 	@config/compat/run external
 	@config/compat/run mixed
 	@config/compat/run sentinel
+	@SUITE=valkey config/compat/run
 
 .PHONY: fuzz
-fuzz: build ## Send the same random commands to the node and redis-server, and compare them (ARGS=--help: options).
+fuzz: build ## Send the same random commands to the node and Redis 7.4, and compare them (ARGS=--help: options).
+	@config/test/tools reference
 	@config/compat/fuzz $(ARGS)
 
 .PHONY: clients
-clients: build ## Test the node with redis-py, ioredis and go-redis, and verify docs/client-timeouts.md and docs/frameworks.md.
+clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis, and verify docs/client-timeouts.md and docs/frameworks.md.
+	@config/test/tools reference
 	@config/clients/run
+	@config/clients/suites/run
 	@config/clients/follow
 	@config/clients/dead-master
 	@config/clients/frameworks/run
