@@ -199,6 +199,7 @@ final class DataNode {
                 ? Optional.empty()
                 : Optional.of(new SentinelService(
                         core.env(),
+                        config,
                         core.clientState().pubSub(),
                         core.clientState().access(),
                         loop,
