@@ -227,6 +227,11 @@ public final class Directives {
     public static final Directive<Boolean> LAZY_EXPIRE = yesNo("lazyfree-lazy-expire", false, Change.LIVE);
     public static final Directive<Boolean> LAZY_EVICTION = yesNo("lazyfree-lazy-eviction", false, Change.LIVE);
     public static final Directive<Boolean> LAZY_USER_DELETE = yesNo("lazyfree-lazy-user-del", false, Change.LIVE);
+    public static final Directive<Boolean> LAZY_SERVER_DELETE = yesNo("lazyfree-lazy-server-del", false, Change.LIVE);
+
+    /// With `relaxed`, RESTORE tries to read a payload of an unknown RDB version.
+    public static final Directive<String> RDB_VERSION_CHECK =
+            add("rdb-version-check", null, new ValueType.Choice(List.of("strict", "relaxed")), "strict", Change.LIVE);
 
     // The settings below limit the size of the compact encodings: listpacks, intsets and stream nodes.
     public static final Directive<Long> HASH_MAX_LISTPACK_ENTRIES = listpackLimit("hash", "entries", 512);
@@ -235,6 +240,10 @@ public final class Directives {
     public static final Directive<Long> ZSET_MAX_LISTPACK_VALUE = listpackLimit("zset", "value", 64);
     public static final Directive<Long> SET_MAX_INTSET_ENTRIES =
             integer("set-max-intset-entries", 512, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> SET_MAX_LISTPACK_ENTRIES =
+            integer("set-max-listpack-entries", 128, 0, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<Long> SET_MAX_LISTPACK_VALUE =
+            integer("set-max-listpack-value", 64, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<Long> LIST_MAX_LISTPACK_SIZE = add(
             "list-max-listpack-size",
             "list-max-ziplist-size",

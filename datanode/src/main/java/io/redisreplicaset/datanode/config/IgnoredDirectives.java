@@ -57,7 +57,6 @@ final class IgnoredDirectives {
         alwaysOn("activedefrag", null, false);
         alwaysOn("jemalloc-bg-thread", null, true);
         alwaysOn("rdb-save-incremental-fsync", null, true);
-        alwaysOn("lazyfree-lazy-server-del", null, false);
         alwaysOn("lazyfree-lazy-user-flush", null, false);
         alwaysOn("replica-lazy-flush", "slave-lazy-flush", false);
         // `sanitize-dump-payload` is ignored, because RESTORE payloads and RDB files are always fully validated.

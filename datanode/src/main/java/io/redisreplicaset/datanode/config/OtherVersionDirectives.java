@@ -42,8 +42,6 @@ final class OtherVersionDirectives {
     private static final List<Directive<?>> DATA = List.of(
             text("locale-collate", ""),
             text("hash-seed", ""),
-            whole("set-max-listpack-entries", 128),
-            whole("set-max-listpack-value", 64),
             whole("list-max-ziplist-entries", 512),
             whole("list-max-ziplist-value", 64),
             whole("array-slice-size", 4096),
@@ -54,7 +52,6 @@ final class OtherVersionDirectives {
             whole("active-defrag-cycle-us", 500));
 
     private static final List<Directive<?>> PERSISTENCE_AND_REPLICATION = List.of(
-            choice("rdb-version-check", "strict", "relaxed"),
             whole("aof-load-corrupt-tail-max-size", 0),
             yesNo("aof-load-broken", false),
             whole("aof-load-broken-max-size", 4096),

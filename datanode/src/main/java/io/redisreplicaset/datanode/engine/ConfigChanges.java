@@ -99,6 +99,8 @@ public final class ConfigChanges implements ConfigControl {
                 Directives.HASH_MAX_LISTPACK_ENTRIES,
                 Directives.HASH_MAX_LISTPACK_VALUE,
                 Directives.SET_MAX_INTSET_ENTRIES,
+                Directives.SET_MAX_LISTPACK_ENTRIES,
+                Directives.SET_MAX_LISTPACK_VALUE,
                 Directives.ZSET_MAX_LISTPACK_ENTRIES,
                 Directives.ZSET_MAX_LISTPACK_VALUE,
                 Directives.LIST_MAX_LISTPACK_SIZE,
@@ -196,7 +198,10 @@ public final class ConfigChanges implements ConfigControl {
         limits.hashes(
                 env.settings().getLong(Directives.HASH_MAX_LISTPACK_ENTRIES),
                 env.settings().getLong(Directives.HASH_MAX_LISTPACK_VALUE));
-        limits.sets(env.settings().getLong(Directives.SET_MAX_INTSET_ENTRIES));
+        limits.sets(
+                env.settings().getLong(Directives.SET_MAX_INTSET_ENTRIES),
+                env.settings().getLong(Directives.SET_MAX_LISTPACK_ENTRIES),
+                env.settings().getLong(Directives.SET_MAX_LISTPACK_VALUE));
         limits.sortedSets(
                 env.settings().getLong(Directives.ZSET_MAX_LISTPACK_ENTRIES),
                 env.settings().getLong(Directives.ZSET_MAX_LISTPACK_VALUE));

@@ -11,8 +11,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 
-/// DEBUG DIGEST: a hash of the data set that is independent of key order. It matches Redis bit for bit, so that this
-/// server can be compared with Redis.
+/// DEBUG DIGEST: a hash of the data set that is independent of key order. It matches Redis 7.4 bit for bit, so
+/// that this server can be compared with Redis.
 ///
 /// Each key's name, type and value are hashed, and the results are XORed. Only the presence of a TTL counts, not its
 /// value.
@@ -79,7 +79,10 @@ public final class DatasetDigest {
             }
             case SHORT_SORTED_SET, SORTED_SET -> {
                 mixOrdered(into, intBytes(3));
-                forEach(key, member -> combinePair(into, member.element(), FloatText.bytes(member.score())));
+                forEach(
+                        key,
+                        member ->
+                                combinePair(into, member.element(), Ascii.bytes(FloatText.shortForm(member.score()))));
             }
             case SHORT_HASH, HASH -> {
                 mixOrdered(into, intBytes(4));

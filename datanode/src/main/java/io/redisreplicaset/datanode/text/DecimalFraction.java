@@ -21,7 +21,7 @@ public final class DecimalFraction {
     private static final int MAX_EXPONENT = 4932;
 
     /// The largest number that Redis can hold: an 80-bit float with all bits set.
-    private static final BigDecimal LARGEST = new BigDecimal("1.189731495357231765e4932");
+    public static final BigDecimal LARGEST = new BigDecimal("1.189731495357231765e4932");
 
     private static final int MAX_TEXT_BYTES = 5 * 1024;
 
@@ -51,7 +51,7 @@ public final class DecimalFraction {
     }
 
     /// Rounds to a 64-bit significand, with ties to even.
-    private static BigDecimal toFloat(BigDecimal number) {
+    public static BigDecimal toFloat(BigDecimal number) {
         BigInteger numerator = number.unscaledValue().abs();
         if (numerator.signum() == 0) {
             return BigDecimal.ZERO;

@@ -7,12 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Floating-point numbers of 64 bits as Redis reads and writes them: 17 significant digits, as C's `%.17g`.
+/// Floating-point numbers of 64 bits as Redis reads and writes them.
 public final class FloatText {
     private static final MathContext DIGITS = new MathContext(17, RoundingMode.HALF_EVEN);
 
-    /// Integers below this are formatted without an exponent.
-    private static final double MAX_PLAIN = 1e17;
+    /// A reply shows integers up to this size with all their digits.
+    private static final double MAX_INTEGER = 0x1p62;
+
+    // The short form has no exponent if it needs at most so many trailing zeros or decimal places, or if the
+    // exponent would be this close to 0.
+    private static final int MAX_PLAIN_ZEROS = 7;
+    private static final int MAX_PLAIN_PLACES = 6;
+    private static final int MAX_OMITTED_EXPONENT = 3;
 
     private static final int MIN_PLAIN_EXPONENT = -4;
 
@@ -30,7 +36,14 @@ public final class FloatText {
         return text(number).getBytes(StandardCharsets.US_ASCII);
     }
 
+    /// Formats a number for a reply: an integer in full, and anything else in the [short form][#shortForm].
     public static String text(double number) {
+        boolean isInteger = number != 0 && number == (long) number && Math.abs(number) <= MAX_INTEGER;
+        return isInteger ? Long.toString((long) number) : shortForm(number);
+    }
+
+    /// Formats a number with just enough digits to parse back to it, such as `0.1` or `1e+8`.
+    public static String shortForm(double number) {
         if (Double.isNaN(number)) {
             return "nan";
         }
@@ -40,20 +53,36 @@ public final class FloatText {
         if (number == 0) {
             return Double.doubleToRawLongBits(number) == 0 ? "0" : "-0";
         }
-        if (number == (long) number && Math.abs(number) < MAX_PLAIN) {
-            return Long.toString((long) number);
+        ShortDecimal decimal = ShortDecimal.of(Math.abs(number));
+        BigDecimal rounded = BigDecimal.valueOf(number < 0 ? -decimal.digits() : decimal.digits(), -decimal.exponent());
+        boolean isPlain = decimal.exponent() >= 0
+                ? decimal.exponent() <= MAX_PLAIN_ZEROS
+                : rounded.scale() <= MAX_PLAIN_PLACES || Math.abs(exponentOf(rounded)) <= MAX_OMITTED_EXPONENT;
+        return isPlain ? rounded.toPlainString() : scientific(rounded, false);
+    }
+
+    /// Formats a number with 17 significant digits, as C's `%.17g`.
+    public static String longForm(double number) {
+        if (number == 0 || !Double.isFinite(number)) {
+            return shortForm(number);
         }
         BigDecimal rounded = new BigDecimal(number).round(DIGITS).stripTrailingZeros();
-        int exponent = rounded.precision() - rounded.scale() - 1;
-        if (exponent >= MIN_PLAIN_EXPONENT && exponent < DIGITS.getPrecision()) {
-            return rounded.toPlainString();
-        }
-        String digits = rounded.unscaledValue().abs().toString();
-        return (number < 0 ? "-" : "")
-                + digits.charAt(0)
-                + (digits.length() > 1 ? "." + digits.substring(1) : "")
+        int exponent = exponentOf(rounded);
+        boolean isPlain = exponent >= MIN_PLAIN_EXPONENT && exponent < DIGITS.getPrecision();
+        return isPlain ? rounded.toPlainString() : scientific(rounded, true);
+    }
+
+    private static int exponentOf(BigDecimal number) {
+        return number.precision() - number.scale() - 1;
+    }
+
+    /// @param padsExponent whether the exponent gets at least two digits
+    private static String scientific(BigDecimal number, boolean padsExponent) {
+        int exponent = exponentOf(number);
+        return number.scaleByPowerOfTen(-exponent).toPlainString()
                 + (exponent < 0 ? "e-" : "e+")
-                + String.format(Locale.ROOT, "%02d", Math.abs(exponent));
+                + (padsExponent && Math.abs(exponent) < 10 ? "0" : "")
+                + Math.abs(exponent);
     }
 
     /// Parses a double; returns NaN if the text is malformed or out of range.

@@ -9,6 +9,7 @@
 /// | [LosslessUtf8] | strings that keep bytes which are not UTF-8 |
 /// | [GlobPattern] | patterns such as `k[0-9]*` |
 /// | [QuotedWords] | splits inline commands and config lines into arguments |
+/// | `ShortDecimal` | the digits with which a double is printed |
 @NullMarked
 package io.redisreplicaset.datanode.text;
 

@@ -6,8 +6,8 @@ import io.redisreplicaset.datanode.structure.Listpack;
 /// A Redis list, set, hash, sorted set or stream. The object is a short-lived view of off-heap data, which a command
 /// creates to access a key.
 ///
-/// Small collections use a compact encoding such as a listpack. They convert to a hash table or tree as they grow, and
-/// never back. When the value moves in memory, the [Holder] callback updates the key's pointer to it.
+/// Small collections use a compact encoding such as a listpack. They convert to a hash table or tree as they grow.
+/// Only lists convert back. When the value moves in memory, the [Holder] callback updates the key's pointer to it.
 public abstract sealed class CollectionValue permits HashValue, ListValue, SetValue, SortedSetValue, StreamValue {
     /// Notified when a value changes its encoding or moves in off-heap memory, so that its keyspace entry can be
     /// updated.

@@ -1,9 +1,6 @@
 package io.redisreplicaset.datanode.value;
 
 /// The internal encodings of values, with the names that TYPE and OBJECT ENCODING report.
-///
-/// The names are those of Redis 7.0, or of 7.4 for newer features. Small lists and sets are listpacks here, but report
-/// their 7.0 encoding.
 public enum Encoding {
     /// A string in canonical 64-bit integer form, stored as an integer.
     INT(0, "string", "int"),
@@ -12,12 +9,12 @@ public enum Encoding {
     /// A string that is too long for `embstr`, or was edited in place, as by APPEND.
     RAW(2, "string", "raw"),
     /// A list in a single listpack.
-    SHORT_LIST(3, "list", "quicklist"),
+    SHORT_LIST(3, "list", "listpack"),
     /// A list in a tree of listpacks.
     LIST(4, "list", "quicklist"),
     /// A set of integers, stored as an intset.
     NUMBER_SET(5, "set", "intset"),
-    SHORT_SET(6, "set", "hashtable"),
+    SHORT_SET(6, "set", "listpack"),
     SET(7, "set", "hashtable"),
     SHORT_HASH(8, "hash", "listpack"),
     HASH(9, "hash", "hashtable"),

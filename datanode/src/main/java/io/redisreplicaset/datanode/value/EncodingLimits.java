@@ -9,13 +9,15 @@ public final class EncodingLimits {
     /// The listpack byte limit when `list-max-listpack-size` is an element count.
     private static final int MAX_LIST_NODE_BYTES = 8192;
 
-    /// A hard limit for hash and stream listpacks regardless of the settings, because they are copied to the heap in
-    /// full, for example in a snapshot.
+    /// A hard limit for hash, set and stream listpacks regardless of the settings, because they are copied to the
+    /// heap in full, for example in a snapshot.
     private static final long MAX_LISTPACK_BYTES = 1 << 20;
 
     private long hashFields = 512;
     private long hashBytes = 64;
     private long numbersOfSet = 512;
+    private long setMembers = 128;
+    private long setBytes = 64;
     private long sortedSetMembers = 128;
     private long sortedSetBytes = 64;
     private long listNodeLimit = -2;
@@ -30,11 +32,13 @@ public final class EncodingLimits {
         hashBytes = bytes;
     }
 
-    /// Applies the `set-max-intset-entries` setting.
-    ///
-    /// @param entries the maximum number of members in an intset
-    public void sets(long entries) {
-        numbersOfSet = entries;
+    /// @param numbers `set-max-intset-entries`
+    /// @param entries `set-max-listpack-entries`
+    /// @param bytes `set-max-listpack-value`
+    public void sets(long numbers, long entries, long bytes) {
+        numbersOfSet = numbers;
+        setMembers = entries;
+        setBytes = bytes;
     }
 
     /// @param entries `zset-max-listpack-entries`
@@ -88,6 +92,11 @@ public final class EncodingLimits {
 
     boolean packsNumbers(long members) {
         return members <= numbersOfSet;
+    }
+
+    /// Whether a set is small enough to be a listpack.
+    boolean packsSet(long members, int longestMemberBytes, long listpackBytes) {
+        return members <= setMembers && longestMemberBytes <= setBytes && listpackBytes <= MAX_LISTPACK_BYTES;
     }
 
     boolean packsSortedSet(long members) {

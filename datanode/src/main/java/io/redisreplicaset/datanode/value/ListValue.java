@@ -61,6 +61,11 @@ public final class ListValue extends CollectionValue {
         return isListpack() ? listpack().size() : CountedBTree.size(memory, root());
     }
 
+    /// Whether a small list remains one with another element. As in Redis, the element's overhead does not count.
+    private boolean staysListpack(Listpack listpack, int length) {
+        return parts.limits().packsInList(listpack.size() + 1L, (long) listpack.length() + length);
+    }
+
     private boolean hasSpace(Listpack listpack, int length) {
         EncodingLimits limits = parts.limits();
         return !limits.isAloneInList(length)
@@ -85,7 +90,7 @@ public final class ListValue extends CollectionValue {
     public void insert(long index, byte[] element, int offset, int length) {
         if (isListpack()) {
             Listpack listpack = listpack();
-            if (listpack.size() == 0 || hasSpace(listpack, length)) {
+            if (staysListpack(listpack, length)) {
                 listpack.insertBefore(index == listpack.size() ? 0 : listpack.at((int) index), element, offset, length);
                 updateRoot(Encoding.SHORT_LIST, listpack.reference());
                 return;
@@ -140,8 +145,26 @@ public final class ListValue extends CollectionValue {
     private void becomeTree() {
         Listpack listpack = listpack();
         CountedBTree tree = new CountedBTree(memory, CountedBTree.create(memory, true));
-        tree.at(0).insertBefore(0, listpack.reference(), listpack.size());
+        if (listpack.size() == 0) {
+            listpack.free();
+        } else {
+            tree.at(0).insertBefore(0, listpack.reference(), listpack.size());
+        }
         updateRoot(Encoding.LIST, tree.root());
+    }
+
+    /// Drops the tree once its only listpack is at most half full. The margin keeps a list near the limit from
+    /// being converted back and forth.
+    private void becomeListpackIfSmall() {
+        if (size() == 0) {
+            return;
+        }
+        Listpack first = TreeEnd.FIRST.listpack(memory, root());
+        if (first.size() == size() && parts.limits().packsInList(2L * first.size(), 2L * first.length())) {
+            int withoutGap = first.copy().reference();
+            boolean _ = tree().freeIncrementally(1, memory::free);
+            updateRoot(Encoding.SHORT_LIST, withoutGap);
+        }
     }
 
     /// Inserts an element into a list that has several listpacks. If no listpack at that position has space, the
@@ -256,20 +279,25 @@ public final class ListValue extends CollectionValue {
     // ------------------------------------------------------------------ changing and removing
 
     public void set(long index, byte[] element, int offset, int length) {
-        TreeCursor cursor = isListpack() ? null : tree().at(index);
-        Listpack listpack = cursor == null ? listpack() : listpack(cursor);
-        if (listpack.size() > 1 && !hasSpace(listpack, length)) {
-            remove(index, 1);
-            insert(index, element, offset, length);
-            return;
+        if (isListpack()) {
+            Listpack listpack = listpack();
+            if (staysListpack(listpack, length)) {
+                listpack.replace(listpack.at((int) index), element, offset, length);
+                updateRoot(Encoding.SHORT_LIST, listpack.reference());
+                return;
+            }
+            becomeTree();
         }
-        listpack.replace(
-                listpack.at((int) (index - (cursor == null ? 0 : cursor.position()))), element, offset, length);
-        if (cursor == null) {
-            updateRoot(Encoding.SHORT_LIST, listpack.reference());
+        TreeCursor cursor = tree().at(index);
+        Listpack listpack = listpack(cursor);
+        if (listpack.size() > 1 && !hasSpace(listpack, length)) {
+            removeFromTree(index, 1);
+            insert(index, element, offset, length);
         } else {
+            listpack.replace(listpack.at((int) (index - cursor.position())), element, offset, length);
             updateEntry(cursor, listpack);
         }
+        becomeListpackIfSmall();
     }
 
     /// Removes `count` consecutive elements, starting at `index`.
@@ -283,6 +311,11 @@ public final class ListValue extends CollectionValue {
             updateRoot(Encoding.SHORT_LIST, listpack.reference());
             return;
         }
+        removeFromTree(index, count);
+        becomeListpackIfSmall();
+    }
+
+    private void removeFromTree(long index, long count) {
         CountedBTree tree = tree();
         long left = count;
         while (left > 0) {

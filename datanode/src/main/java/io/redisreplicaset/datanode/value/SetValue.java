@@ -7,11 +7,6 @@ import java.util.random.RandomGenerator;
 
 /// A Redis set. A small one is an intset if all members are integers, and otherwise a listpack.
 public final class SetValue extends CollectionValue {
-    /// The maximum member count and member size of a listpack-encoded set. Up to these, a listpack is smaller than
-    /// a hash table and just as fast.
-    private static final int MAX_LISTPACK_ENTRIES = 128;
-
-    private static final int MAX_LISTPACK_VALUE_BYTES = 64;
 
     SetValue(ValueParts parts, Encoding encoding, int root, Holder holder) {
         super(parts, encoding, root, holder);
@@ -66,14 +61,14 @@ public final class SetValue extends CollectionValue {
             if (DecimalText.isLong(member, offset, length)) {
                 return add(DecimalText.parse(member, offset, length));
             }
-            becomeStrings(length);
+            becomeStrings(true);
         }
         if (encoding() == Encoding.SHORT_SET) {
             Listpack listpack = listpack();
             if (listpack.find(member, offset, length, listpack.first(), 0) != 0) {
                 return false;
             }
-            boolean isSmall = length <= MAX_LISTPACK_VALUE_BYTES && listpack.size() < MAX_LISTPACK_ENTRIES;
+            boolean isSmall = parts.limits().packsSet(listpack.size() + 1L, length, (long) listpack.length() + length);
             if (isSmall || !reserveForConversion(listpack)) {
                 listpack.append(parts.elements(1, length).add(member, offset, length));
                 updateRoot(Encoding.SHORT_SET, listpack.reference());
@@ -100,24 +95,27 @@ public final class SetValue extends CollectionValue {
         }
         updateRoot(Encoding.NUMBER_SET, numbers.reference());
         if (!parts.limits().packsNumbers(numbers.size())) {
-            becomeStrings(0);
+            becomeStrings(false);
         }
         return true;
     }
 
     /// Converts the intset to a listpack or a hash table.
     ///
-    /// @param next the size in bytes of the member about to be added
-    private void becomeStrings(int next) {
+    /// @param mayPack whether a listpack is allowed; an intset that outgrows its own limit becomes a hash table
+    private void becomeStrings(boolean mayPack) {
         Intset numbers = numbers();
         Listpack listpack = Listpack.create(memory);
+        int longest = 0;
         for (int index = 0; index < numbers.size(); index++) {
-            listpack.append(DecimalText.bytes(numbers.at(index)));
+            byte[] member = DecimalText.bytes(numbers.at(index));
+            longest = Math.max(longest, member.length);
+            listpack.append(member);
         }
         memory.free(numbers.reference());
         updateRoot(Encoding.SHORT_SET, listpack.reference());
-        if ((next > MAX_LISTPACK_VALUE_BYTES || listpack.size() >= MAX_LISTPACK_ENTRIES)
-                && reserveForConversion(listpack)) {
+        boolean isSmall = mayPack && parts.limits().packsSet(listpack.size(), longest, listpack.length());
+        if (!isSmall && reserveForConversion(listpack)) {
             becomeTable();
         }
     }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /// The tables of `docs/member-commands.md`.
 public final class MemberCommandsPage {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final List<String> SOME_VALUES =
-            List.of("yes,no,2,2000,2mb,1 2,1 2 3,now,warning,allkeys-lru,allchannels,swapdb,panic,KEA".split(","));
+    private static final List<String> SOME_VALUES = List.of(
+            "yes,no,2,2000,2mb,1 2,1 2 3,now,warning,allkeys-lru,allchannels,swapdb,relaxed,panic,KEA".split(","));
 
     /// The headings of the page.
     public enum Decision {

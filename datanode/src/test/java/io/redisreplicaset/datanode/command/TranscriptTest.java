@@ -47,6 +47,7 @@ final class TranscriptTest {
             "hyperloglog",
             "keys",
             "latency",
+            "later-types",
             "lcs",
             "lists",
             "lua",

@@ -193,8 +193,7 @@ final class ScriptEngineTest {
     void a_command_gets_all_digits_of_a_number() {
         script.run("redis.call('SET',1.5,0.1,2^53,1e300)");
 
-        assertThat(script.called)
-                .containsExactly("SET 1.5 0.10000000000000001 9007199254740992 1.0000000000000001e+300");
+        assertThat(script.called).containsExactly("SET 1.5 0.1 9007199254740992 1e+300");
     }
 
     @Test

@@ -61,4 +61,14 @@ final class FloatTextTest {
                     .isEqualTo(Double.valueOf(text.toString()));
         }
     }
+
+    @Test
+    void every_double_parses_back_from_its_text() {
+        new Random(1)
+                .longs(5000)
+                .mapToDouble(Double::longBitsToDouble)
+                .filter(Double::isFinite)
+                .forEach(number ->
+                        assertThat(FloatText.parse(FloatText.bytes(number))).isEqualTo(number));
+    }
 }

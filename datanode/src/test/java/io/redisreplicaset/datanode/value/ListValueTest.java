@@ -38,7 +38,7 @@ final class ListValueTest {
             }
         };
 
-        assertThat(longLists.run(memories)).containsExactly(Encoding.LIST);
+        assertThat(longLists.run(memories)).contains(Encoding.LIST);
     }
 
     private static class Trial extends ValueTrial<ListValue> {

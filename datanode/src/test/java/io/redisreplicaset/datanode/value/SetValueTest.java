@@ -34,7 +34,7 @@ final class SetValueTest {
         }
 
         private String member() {
-            if (changes < 40) {
+            if (changes < 20) {
                 return Long.toString(random.nextLong() >> random.nextInt(64));
             }
             return changes < 300 ? "member " + random.nextInt(400) : element();

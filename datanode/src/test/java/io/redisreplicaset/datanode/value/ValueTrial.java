@@ -35,7 +35,7 @@ abstract class ValueTrial<V extends CollectionValue> {
     ValueTrial(Class<V> type) {
         this.type = type;
         limits.hashes(24, 100);
-        limits.sets(20);
+        limits.sets(20, 128, 64);
         limits.sortedSets(24, 100);
         limits.lists(5);
     }

@@ -36,7 +36,7 @@ final class AppendOnlyIT {
                     "SET t v EX 100000",
                     "RPUSH l a b",
                     "SADD s 1 x",
-                    "ZINCRBY z 0.1 m",
+                    "ZINCRBY z 0.25 m",
                     "HINCRBY h f 1",
                     "XADD x * f v")) {
                 assertThat(client.callText(line.split(" ", -1))).doesNotStartWith("-");

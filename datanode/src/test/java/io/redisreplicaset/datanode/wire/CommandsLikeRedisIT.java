@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.persistence.PeerServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ final class CommandsLikeRedisIT {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         List<String> differences = new ArrayList<>();
-        try (Server redis = Program.REDIS.start(directory, "redis");
+        try (Server redis = PeerServer.redis("7.4", directory);
                 Server node = Program.NODE.start(directory, "node");
                 Wire toRedis = redis.wire();
                 Wire toNode = node.wire()) {

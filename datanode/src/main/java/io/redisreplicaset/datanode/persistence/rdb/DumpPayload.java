@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /// The serialized value that DUMP returns and RESTORE accepts.
 ///
@@ -18,10 +19,7 @@ public final class DumpPayload {
     /// The size of a DUMP payload's footer: a 2-byte RDB version and an 8-byte checksum.
     static final int FOOTER_BYTES = VERSION_BYTES + Long.BYTES;
 
-    /// The newest value encoding that Redis 7.0 can read. RESTORE rejects newer encodings in payloads of RDB
-    /// version 10 or lower, because it forwards payloads unchanged to replicas, which may run Redis 7.0.
-    ///
-    /// Hashes with field TTLs are still accepted, since no Redis 7.0 replica is connected while they exist.
+    /// The newest value encoding that Redis 7.0 can read.
     private static final RdbType NEWEST_TYPE = RdbType.STREAM_LISTPACKS_2;
 
     /// The read chunk size. Chunking avoids a second heap copy of a long string.
@@ -64,21 +62,15 @@ public final class DumpPayload {
         out.clear();
     }
 
-    /// Whether a client's RESTORE payload has a valid checksum and a supported RDB version. The newest supported
-    /// version is 10 (Redis 7.0), or 12 for a hash with field TTLs.
+    /// Whether a payload has a valid checksum and an RDB version that every replica reads: at most 10 (Redis 7.0),
+    /// or 12 for a hash with field TTLs.
     public static boolean isValid(ByteBuffer payload) {
-        return isOfKnownVersion(payload) && hasValidChecksum(payload);
+        return hasValidChecksum(payload) && versionOf(payload) <= oldestVersionFor(payload);
     }
 
-    /// Whether a payload replicated from the master has a valid checksum and an RDB version that this server can
-    /// read. Payloads from clients get a stricter check, because older replicas must be able to read them too.
+    /// Whether a payload has a valid checksum and an RDB version that this server can read.
     public static boolean isValidForAnyVersion(ByteBuffer payload) {
-        if (payload.limit() < FOOTER_BYTES) {
-            return false;
-        }
-        int version = versionOf(payload);
-        return (version <= RdbReader.MAX_REDIS_VERSION || version == RdbReader.VALKEY_VERSION)
-                && hasValidChecksum(payload);
+        return isOfKnownVersion(payload) && hasValidChecksum(payload);
     }
 
     private static int versionOf(ByteBuffer payload) {
@@ -86,7 +78,21 @@ public final class DumpPayload {
         return (payload.get(footer) & 0xff) | (payload.get(footer + 1) & 0xff) << Byte.SIZE;
     }
 
-    private static boolean hasValidChecksum(ByteBuffer payload) {
+    private static @Nullable RdbType typeOf(ByteBuffer payload) {
+        return RdbType.of(payload.get(0) & 0xff, versionOf(payload));
+    }
+
+    private static int oldestVersionFor(ByteBuffer payload) {
+        RdbType type = typeOf(payload);
+        return RdbWriter.versionOf(type != null && type.hasFieldTtls());
+    }
+
+    public static boolean hasValidChecksum(ByteBuffer payload) {
+        return payload.limit() >= FOOTER_BYTES
+                && checksumOf(payload) == (long) LONG.get(payload, payload.limit() - Long.BYTES);
+    }
+
+    private static long checksumOf(ByteBuffer payload) {
         Crc64 checksum = new Crc64();
         int end = payload.limit() - Long.BYTES;
         byte[] chunk = new byte[Math.min(CHUNK_BYTES, end)];
@@ -95,17 +101,34 @@ public final class DumpPayload {
             payload.get(end - left, chunk, 0, count);
             checksum.update(chunk, 0, count);
         }
-        return checksum.value() == (long) LONG.get(payload, end);
+        return checksum.value();
     }
 
-    /// Like [#isValid], but does not verify the checksum.
+    /// Whether this server can read the payload's RDB version.
     public static boolean isOfKnownVersion(ByteBuffer payload) {
         if (payload.limit() < FOOTER_BYTES) {
             return false;
         }
         int version = versionOf(payload);
-        RdbType type = RdbType.of(payload.get(0) & 0xff, version);
-        return version <= RdbWriter.versionOf(type != null && type.hasFieldTtls());
+        return version <= RdbReader.MAX_REDIS_VERSION || version == RdbReader.VALKEY_VERSION;
+    }
+
+    /// Whether every replica knows the encoding of a payload's value.
+    ///
+    /// @param hasFieldTtls whether the value is a hash with field TTLs, which rules out Redis 7.0 replicas
+    public static boolean hasPortableEncoding(ByteBuffer payload, boolean hasFieldTtls) {
+        RdbType type = typeOf(payload);
+        return type != null && (type.hasFieldTtls() ? hasFieldTtls : type.compareTo(NEWEST_TYPE) <= 0);
+    }
+
+    /// Rewrites the footer of a payload with a [portable encoding][#hasPortableEncoding], so that every replica
+    /// accepts it. This happens in place, because a payload can be larger than the heap.
+    public static void lowerVersion(ByteBuffer payload) {
+        int version = oldestVersionFor(payload);
+        if (versionOf(payload) > version) {
+            payload.put(payload.limit() - FOOTER_BYTES, new byte[] {(byte) version, 0});
+            LONG.set(payload, payload.limit() - Long.BYTES, checksumOf(payload));
+        }
     }
 
     /// Passes the value to the visitor with an empty key. Verifies neither version nor checksum.
@@ -118,7 +141,7 @@ public final class DumpPayload {
             throw new RdbFormatException(0, "a type", "the end");
         }
         int version = versionOf(payload);
-        RdbType type = RdbType.of(payload.get(0) & 0xff, version);
+        RdbType type = typeOf(payload);
         ValueDecoder decoder = type == null || isTooNew(type, version) ? null : ValueFormats.decoderOf(type, visitor);
         if (decoder == null) {
             throw new RdbFormatException(

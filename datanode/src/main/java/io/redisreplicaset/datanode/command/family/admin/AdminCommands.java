@@ -162,8 +162,10 @@ public final class AdminCommands {
     }
 
     private static void swapDb(Invocation in) {
-        Database first = database(in, 1, "ERR invalid first DB index");
-        Database second = database(in, 2, "ERR invalid second DB index");
+        long firstIndex = in.longArgument(1, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid first DB index");
+        long secondIndex = in.longArgument(2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
+        Database first = database(in, firstIndex);
+        Database second = database(in, secondIndex);
         in.node().watches().replaced(first, second, in.nowMillis());
         in.node().watches().replaced(second, first, in.nowMillis());
         in.node().keyspace().swap(first.index(), second.index());
@@ -171,8 +173,7 @@ public final class AdminCommands {
         in.reply().ok();
     }
 
-    private static Database database(Invocation in, int index, String errorText) {
-        long number = in.longArgument(index, Integer.MIN_VALUE, Integer.MAX_VALUE, errorText);
+    private static Database database(Invocation in, long number) {
         if (number < 0 || number >= in.node().keyspace().databaseCount()) {
             throw new ErrorReply("ERR DB index is out of range");
         }

@@ -11,12 +11,14 @@ import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 
 /// BITCOUNT and BITPOS, in a whole string or in a part of it.
+///
+/// Unlike in Redis 7.4, a missing key gets its reply even if the range is invalid, as it did in Redis 7.0.
 final class BitSearch {
     private BitSearch() {}
 
     static void register(CommandTable table) {
         table.add(define(CommandGroup.BITMAP, "bitcount", -2, "2.6.0", "Counts the 1 bits in a string.")
-                .arguments("key [index(start:integer end:integer [index_unit(BYTE|BIT)@7.0.0])]")
+                .arguments("key [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
@@ -68,11 +70,11 @@ final class BitSearch {
             in.reply().integer(0);
             return;
         }
-        if (in.count() == 3 || in.count() > 5) {
+        if (in.count() > 5) {
             throw ErrorReply.syntax();
         }
         long start = in.count() == 2 ? 0 : in.longArgument(2);
-        long end = in.count() == 2 ? -1 : in.longArgument(3);
+        long end = in.count() <= 3 ? -1 : in.longArgument(3);
         if (start < 0 && end < 0 && start > end) {
             in.reply().integer(0);
             return;

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Names;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -183,14 +184,26 @@ final class FieldExpiryCommands {
         }
     }
 
+    /// Where the condition is, if any: before FIELDS, or after the last field, as Redis 8.8 allows and propagates.
+    private static int conditionAt(Invocation in) {
+        int last = in.count() - 1;
+        boolean hasOneMore = in.request().isLong(4) && in.request().asLong(4) == last - 5;
+        return hasOneMore && Condition.of(in, last) != Condition.NONE ? last : 3;
+    }
+
     private static void expire(Invocation in, Unit unit) {
         StoredKey key = in.lookupWrite(1);
         HashValue hash = in.hash(key);
         long time = unit.parse(in, 2);
-        Condition condition = Condition.of(in, 3);
+        int conditionAt = conditionAt(in);
+        Condition condition = Condition.of(in, conditionAt);
+        boolean isLast = conditionAt > 3;
         Names names = Names.parse(
-                in, condition == Condition.NONE ? 3 : 4, "ERR Parameter `numFields` should be greater than 0");
-        boolean isPast = FieldTtls.isPast(in, time);
+                in,
+                isLast || condition == Condition.NONE ? 3 : 4,
+                isLast ? conditionAt : in.count(),
+                "ERR Parameter `numFields` should be greater than 0");
+        boolean isPast = ExpireTime.isPast(in, time);
         List<byte[]> changed = new ArrayList<>();
         names.beginNumbers(in);
         for (int i = names.first(); i < names.end(); i++) {

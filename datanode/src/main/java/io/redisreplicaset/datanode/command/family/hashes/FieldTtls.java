@@ -84,6 +84,11 @@ final class FieldTtls {
         /// @param at the argument index of the FIELDS keyword
         /// @param errorText the error if `numfields` is not a positive integer
         static Names parse(Invocation in, int at, String errorText) {
+            return parse(in, at, in.count(), errorText);
+        }
+
+        /// @param end the argument index after the last field name
+        static Names parse(Invocation in, int at, int end, String errorText) {
             if (at + 1 >= in.count()) {
                 throw ErrorReply.wrongArity(in.spec().name());
             }
@@ -91,7 +96,7 @@ final class FieldTtls {
                 throw new ErrorReply("ERR Mandatory argument FIELDS is missing or not at the right position");
             }
             long count = in.longArgument(at + 1, 1, Long.MAX_VALUE, errorText);
-            if (count != in.count() - at - 2) {
+            if (count != end - at - 2) {
                 throw new ErrorReply("ERR The `numfields` parameter must match the number of arguments");
             }
             return new Names(at + 2, (int) count);
@@ -107,14 +112,6 @@ final class FieldTtls {
             in.reply().reserve(count * NUMBER_BYTES + FRAME_BYTES);
             in.reply().array(count);
         }
-    }
-
-    /// Whether this expiry time has passed, so that the hash field must be deleted now. Always false on a replica,
-    /// which waits for the master's HDEL instead.
-    static boolean isPast(Invocation in, long time) {
-        return time <= in.nowMillis()
-                && !in.client().isUpstream()
-                && !in.node().replication().isReplica();
     }
 
     /// The expiry time of the field at this argument index: see [HashValue#time].

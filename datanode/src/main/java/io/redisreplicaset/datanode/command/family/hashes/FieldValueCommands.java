@@ -10,10 +10,9 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Names;
-import io.redisreplicaset.datanode.command.family.hashes.FieldTtls.Unit;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
-import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -80,13 +79,12 @@ final class FieldValueCommands {
     private static void getAndExpire(Invocation in) {
         StoredKey key = in.lookupWrite(1);
         HashValue hash = in.hash(key);
-        Unit unit = Unit.of(in, 2);
-        boolean persists = in.is(2, "persist");
-        long time = unit == null ? HashValue.NO_TTL : unit.parse(in, 3);
-        Names names = Names.parse(in, unit != null ? 4 : persists ? 3 : 2, FieldTtls.BAD_COUNT);
-        boolean isPast = unit != null && FieldTtls.isPast(in, time);
+        FieldOptions options = FieldOptions.parse(in, false);
+        long time = options.time();
+        Names names = new Names(options.first(), options.end() - options.first());
+        boolean isPast = options.expires() && ExpireTime.isPast(in, time);
         replyValues(in, hash, names, isPast);
-        if (key == null || hash == null || (unit == null && !persists)) {
+        if (key == null || hash == null || options.keepsTtls()) {
             return;
         }
         if (isPast) {
@@ -96,7 +94,7 @@ final class FieldValueCommands {
         List<byte[]> changed = new ArrayList<>();
         for (int i = names.first(); i < names.end(); i++) {
             long before = FieldTtls.of(in, hash, i);
-            if (before != HashValue.NO_FIELD && (unit != null || before != HashValue.NO_TTL)) {
+            if (before != HashValue.NO_FIELD && (options.expires() || before != HashValue.NO_TTL)) {
                 FieldTtls.set(in, hash, i, time);
                 changed.add(in.bytes(i));
             }
@@ -128,91 +126,8 @@ final class FieldValueCommands {
         }
     }
 
-    /// The HSETEX options before the FIELDS keyword.
-    private static final class Options {
-        /// The NX option (from Valkey): set the fields only if the key does not exist. FNX tests the fields instead.
-        boolean onlyIfNoKey;
-
-        boolean onlyIfKey;
-        boolean onlyIfNone;
-        boolean onlyIfAll;
-        boolean keepsTimes;
-
-        @Nullable
-        Unit unit;
-
-        long time = HashValue.NO_TTL;
-
-        /// The argument index of the first field. Field-value pairs continue to the end of the request.
-        int first;
-
-        static Options parse(Invocation in) {
-            Options options = new Options();
-            for (int i = 2; i < in.count(); i++) {
-                Unit unit = Unit.of(in, i);
-                if (in.is(i, "fields")) {
-                    options.first = i + 2;
-                    requireFields(in, i);
-                    return options;
-                } else if (unit != null || in.is(i, "keepttl")) {
-                    if (options.unit != null || options.keepsTimes) {
-                        throw new ErrorReply(
-                                "ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified");
-                    }
-                    options.unit = unit;
-                    options.keepsTimes = unit == null;
-                    if (unit != null && i + 1 == in.count()) {
-                        throw new ErrorReply("ERR missing expire time");
-                    }
-                    options.time = unit == null ? HashValue.NO_TTL : unit.parse(in, ++i);
-                } else if (in.is(i, "fxx") || in.is(i, "fnx")) {
-                    if (options.onlyIfNone || options.onlyIfAll) {
-                        throw new ErrorReply("ERR Only one of FXX or FNX arguments can be specified");
-                    }
-                    options.onlyIfAll = in.is(i, "fxx");
-                    options.onlyIfNone = !options.onlyIfAll;
-                } else if (in.is(i, "nx") || in.is(i, "xx")) {
-                    options.onlyIfNoKey |= in.is(i, "nx");
-                    options.onlyIfKey |= in.is(i, "xx");
-                    if (options.onlyIfNoKey && options.onlyIfKey) {
-                        throw ErrorReply.syntax();
-                    }
-                } else {
-                    throw new ErrorReply("ERR unknown argument: " + in.text(i));
-                }
-            }
-            throw ErrorReply.wrongArity(in.spec().name());
-        }
-
-        private static void requireFields(Invocation in, int at) {
-            if (at >= in.count() - 3) {
-                throw ErrorReply.wrongArity(in.spec().name());
-            }
-            long count = in.longArgument(at + 1, 1, Integer.MAX_VALUE, "ERR invalid number of fields");
-            if (count * 2 != in.count() - at - 2) {
-                throw ErrorReply.wrongArity(in.spec().name());
-            }
-        }
-
-        boolean allow(Invocation in, @Nullable HashValue hash) {
-            if (hash == null ? onlyIfKey : onlyIfNoKey) {
-                return false;
-            }
-            if (!onlyIfNone && !onlyIfAll) {
-                return true;
-            }
-            for (int i = first; i < in.count(); i += 2) {
-                boolean isThere = hash != null && FieldTtls.of(in, hash, i) != HashValue.NO_FIELD;
-                if (isThere == onlyIfNone) {
-                    return false;
-                }
-            }
-            return true;
-        }
-    }
-
     private static void set(Invocation in) {
-        Options options = Options.parse(in);
+        FieldOptions options = FieldOptions.parse(in, true);
         StoredKey key = in.lookupWrite(1);
         HashValue present = in.hash(key);
         if (!options.allow(in, present)) {
@@ -220,25 +135,25 @@ final class FieldValueCommands {
             return;
         }
         in.reply().integer(1);
-        if (options.unit != null && FieldTtls.isPast(in, options.time)) {
+        if (options.expires() && ExpireTime.isPast(in, options.time())) {
             if (key != null && present != null) {
-                deleteAsExpired(in, key, present, options.first);
+                deleteAsExpired(in, key, present, options);
             }
             return;
         }
         List<Long> times = new ArrayList<>();
         HashCommands.change(in, hash -> {
-            for (int i = options.first; i < in.count(); i += 2) {
-                put(in, hash, i, options.keepsTimes);
-                if (options.unit != null) {
-                    FieldTtls.set(in, hash, i, options.time);
+            for (int i = options.first(); i < options.end(); i += 2) {
+                put(in, hash, i, options.keepsTtls());
+                if (options.expires()) {
+                    FieldTtls.set(in, hash, i, options.time());
                 }
                 times.add(FieldTtls.of(in, hash, i));
             }
         });
         in.changed(times.size());
         in.event(KeyspaceEvents.HASH, "hset", 1);
-        if (options.unit != null) {
+        if (options.expires()) {
             in.event(KeyspaceEvents.HASH, "hexpire", 1);
         }
         propagate(in, options, times);
@@ -257,9 +172,9 @@ final class FieldValueCommands {
     }
 
     /// HSETEX with an expiry time in the past: just deletes the existing fields.
-    private static void deleteAsExpired(Invocation in, StoredKey key, HashValue hash, int first) {
+    private static void deleteAsExpired(Invocation in, StoredKey key, HashValue hash, FieldOptions options) {
         List<byte[]> removed = new ArrayList<>();
-        for (int i = first; i < in.count(); i += 2) {
+        for (int i = options.first(); i < options.end(); i += 2) {
             if (FieldTtls.remove(in, hash, i)) {
                 removed.add(in.bytes(i));
             }
@@ -270,17 +185,17 @@ final class FieldValueCommands {
         }
     }
 
-    private static void propagate(Invocation in, Options options, List<Long> times) {
+    private static void propagate(Invocation in, FieldOptions options, List<Long> times) {
         List<byte[]> words = new ArrayList<>(List.of(HashCommands.HSET, in.bytes(1)));
         List<byte[]> fields = new ArrayList<>();
-        for (int i = options.first; i < in.count(); i += 2) {
+        for (int i = options.first(); i < options.end(); i += 2) {
             words.add(in.bytes(i));
             words.add(in.bytes(i + 1));
             fields.add(in.bytes(i));
         }
         in.propagateInstead(words.toArray(byte[][]::new));
-        if (options.unit != null) {
-            FieldTtls.propagate(in, options.time, fields);
+        if (options.expires()) {
+            FieldTtls.propagate(in, options.time(), fields);
             return;
         }
         for (int i = 0; i < times.size(); i++) {

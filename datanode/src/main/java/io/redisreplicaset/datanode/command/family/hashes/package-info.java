@@ -7,6 +7,7 @@
 /// | `FieldExpiryCommands` | field TTLs: HEXPIRE and similar (Redis 7.4) |
 /// | `FieldValueCommands` | HGETEX, HSETEX and HGETDEL (Redis 8.0) |
 /// | `FieldTtls` | parsing and propagation of field TTLs |
+/// | `FieldOptions` | the arguments of HGETEX and HSETEX |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.hashes;
 

@@ -8,7 +8,10 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
+import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -20,14 +23,23 @@ import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// DUMP and RESTORE: serialize a value in a format that the same or any later Redis release accepts.
+///
+/// RESTORE also takes the payloads of later releases. It propagates them in the oldest RDB version that holds
+/// the value, so that Redis 7.0 replicas keep working.
 final class DumpCommands {
     private static final int PAYLOAD = 3;
     private static final int MAX_FREQUENCY = 255;
+
+    /// A payload is at most about twice as large as its value in memory, where integers are not text.
+    private static final int PAYLOAD_GROWTH = 2;
 
     private DumpCommands() {}
 
@@ -126,33 +138,28 @@ final class DumpCommands {
         }
         RestoredValue value = read(in);
         long end = options.isAbsolute ? given : given + in.nowMillis();
-        boolean isExpired = given > 0
-                && end <= in.nowMillis()
-                && !in.client().isUpstream()
-                && !in.node().replication().isReplica();
-        if (isExpired) {
+        if (given > 0 && ExpireTime.isPast(in, end)) {
             value.discard();
             if (before != null) {
-                deleteAsExpired(in, before);
+                KeyDeletion.run(in, before, Directives.LAZY_SERVER_DELETE);
             }
             in.reply().ok();
             return;
         }
-        put(value, given == 0 ? StoredKey.NO_EXPIRY : Math.max(0, end));
+        boolean reencodes = !in.client().isUpstream()
+                && !DumpPayload.hasPortableEncoding(in.request().view(PAYLOAD), value.hasFieldTtls());
+        put(in, value, given == 0 ? StoredKey.NO_EXPIRY : Math.max(0, end), reencodes);
         if (before != null) {
             in.event(KeyspaceEvents.NEW_KEY, "new", 1); // RESTORE REPLACE sends "new" although the key existed
         }
         // Look up the restored key without checking expiry. A normal lookup would delete any expired hash fields.
         // Replicas would then receive those deletions too early, before the RESTORE itself.
-        StoredKey stored = in.database().find(in.bytes(1));
-        if (stored != null) {
-            in.database().restoreAccessStats(stored, options.idleSeconds, (int) options.frequency);
-        }
+        StoredKey stored = Objects.requireNonNull(in.database().find(in.bytes(1)));
+        in.database().restoreAccessStats(stored, options.idleSeconds, (int) options.frequency);
         in.event(KeyspaceEvents.GENERIC, "restore", 1);
         in.changed();
-        if (given > 0 && !options.isAbsolute) {
-            propagateWithAbsTtl(in, end);
-        }
+        boolean isRelative = given > 0 && !options.isAbsolute;
+        propagate(in, isRelative ? end : given, isRelative, reencodes ? encode(stored) : null);
         in.reply().ok();
     }
 
@@ -184,10 +191,10 @@ final class DumpCommands {
     }
 
     private static boolean hasValidFooter(Invocation in, ByteBuffer payload) {
-        if (in.node().control().skipsChecksums()) {
-            return DumpPayload.isOfKnownVersion(payload);
-        }
-        return in.client().isUpstream() ? DumpPayload.isValidForAnyVersion(payload) : DumpPayload.isValid(payload);
+        boolean isRelaxed =
+                in.node().settings().get(Directives.RDB_VERSION_CHECK).equals("relaxed");
+        return (isRelaxed || DumpPayload.isOfKnownVersion(payload))
+                && (in.node().control().skipsChecksums() || DumpPayload.hasValidChecksum(payload));
     }
 
     /// Limits restored elements to `proto-max-bulk-len`, as in other commands. The replication stream is exempt.
@@ -197,29 +204,48 @@ final class DumpCommands {
                 : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
     }
 
-    private static void put(RestoredValue value, long expireAt) {
+    /// @param reencodes whether the heap must have space for a new payload of the value
+    private static void put(Invocation in, RestoredValue value, long expireAt, boolean reencodes) {
         try {
+            if (reencodes) {
+                new HeapBudget(in).takeResult(1, PAYLOAD_GROWTH * value.collectionBytes());
+            }
             value.put(expireAt);
-        } catch (MemoryRefusedException refused) {
+        } catch (MemoryRefusedException | ErrorReply refused) {
             value.discard();
             throw refused;
         }
     }
 
-    /// RESTORE with an expiry time in the past: just deletes the existing key.
-    private static void deleteAsExpired(Invocation in, StoredKey before) {
-        in.delete(1, before);
-        in.propagateInstead(Ascii.bytes("DEL"), in.bytes(1));
+    private static byte[] encode(StoredKey key) {
+        ByteArrayOutputStream payload = new ByteArrayOutputStream();
+        DumpPayload.write(key, true, payload::write);
+        return payload.toByteArray();
     }
 
-    /// Propagates with ABSTTL, because a relative TTL would start later on a replica.
-    private static void propagateWithAbsTtl(Invocation in, long end) {
+    /// @param addsAbsTtl true if the request has a relative TTL, which would start later on a replica
+    /// @param reencoded the payload to send in place of the request's, or null
+    private static void propagate(Invocation in, long expireAt, boolean addsAbsTtl, byte @Nullable [] reencoded) {
+        byte[][] head = {in.bytes(0), in.bytes(1), DecimalText.bytes(expireAt)};
         List<byte[]> options = new ArrayList<>();
         for (int i = PAYLOAD + 1; i < in.count(); i++) {
             options.add(in.bytes(i));
         }
-        options.add(Ascii.bytes("ABSTTL"));
-        byte[][] head = {in.bytes(0), in.bytes(1), DecimalText.bytes(end)};
-        in.propagateAround(head, PAYLOAD, options.toArray(byte[][]::new));
+        if (addsAbsTtl) {
+            options.add(Ascii.bytes("ABSTTL"));
+        }
+        if (reencoded != null) {
+            List<byte[]> words = new ArrayList<>(List.of(head));
+            words.add(reencoded);
+            words.addAll(options);
+            in.propagateInstead(words.toArray(byte[][]::new));
+            return;
+        }
+        if (!in.client().isUpstream()) {
+            DumpPayload.lowerVersion(in.request().view(PAYLOAD));
+        }
+        if (addsAbsTtl) {
+            in.propagateAround(head, PAYLOAD, options.toArray(byte[][]::new));
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
+import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -171,13 +172,8 @@ final class ExpiryCommands {
             in.reply().integer(0);
             return;
         }
-        // A replica never expires keys itself: it waits for the master's DEL.
-        if (expireAt <= in.nowMillis()
-                && !in.client().isUpstream()
-                && !in.node().replication().isReplica()) {
-            in.delete(1, key);
-            boolean lazily = in.node().settings().isOn(Directives.LAZY_EXPIRE);
-            in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
+        if (ExpireTime.isPast(in, expireAt)) {
+            KeyDeletion.run(in, key, Directives.LAZY_EXPIRE);
         } else {
             in.database().expireAt(key, expireAt);
             in.changed();

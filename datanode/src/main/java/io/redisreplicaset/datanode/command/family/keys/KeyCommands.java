@@ -169,9 +169,7 @@ public final class KeyCommands {
         in.database().rename(source, in.bytes(2));
         in.touched(1);
         in.touched(2);
-        if (target == null) {
-            in.event(KeyspaceEvents.NEW_KEY, "new", 2);
-        }
+        in.event(KeyspaceEvents.NEW_KEY, "new", 2);
         in.changed();
         in.event(KeyspaceEvents.GENERIC, "rename_from", 1);
         in.event(KeyspaceEvents.GENERIC, "rename_to", 2);
@@ -212,7 +210,7 @@ public final class KeyCommands {
             throw ErrorReply.memoryRefused();
         }
         in.database().copy(source, target, to);
-        arrived(in, target, to, there == null);
+        arrived(in, target, to);
         in.changed();
         in.node().events().emit(KeyspaceEvents.GENERIC, "copy_to", to, target.index());
         in.reply().integer(1);
@@ -230,7 +228,7 @@ public final class KeyCommands {
             return;
         }
         in.database().move(source, target);
-        arrived(in, target, key, true);
+        arrived(in, target, key);
         in.touched(1);
         in.changed();
         in.event(KeyspaceEvents.GENERIC, "move_from", 1);
@@ -238,10 +236,8 @@ public final class KeyCommands {
         in.reply().integer(1);
     }
 
-    private static void arrived(Invocation in, Database target, byte[] key, boolean isNew) {
-        if (isNew) {
-            in.node().events().emit(KeyspaceEvents.NEW_KEY, "new", key, target.index());
-        }
+    private static void arrived(Invocation in, Database target, byte[] key) {
+        in.node().events().emit(KeyspaceEvents.NEW_KEY, "new", key, target.index());
         in.node().watches().touched(target, key, 0, key.length);
         // The master never expires a key that a client wrote directly to a replica, so mark the key for local expiry.
         // That is automatic only in the client's selected database, and COPY or MOVE may write to another one.

@@ -64,6 +64,15 @@ final class RestoredValue implements RdbVisitor {
         return value == null || (!value.hasDuplicates() && value.value().size() > 0);
     }
 
+    boolean hasFieldTtls() {
+        return filled != null && filled.encoding().hasFieldTtls();
+    }
+
+    /// The memory that the value uses if it is a collection, and otherwise 0.
+    long collectionBytes() {
+        return filled == null ? 0 : filled.bytes(Integer.MAX_VALUE);
+    }
+
     /// Stores the decoded value under the key that the RESTORE request names.
     void put(long expireAt) {
         if (filled != null) {

@@ -10,12 +10,14 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
+import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.family.shared.RandomElements;
 import io.redisreplicaset.datanode.command.family.shared.RandomElements.Drawn;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.value.SetValue;
@@ -27,7 +29,6 @@ import java.util.function.Consumer;
 /// Members drawn at random: SPOP and SRANDMEMBER.
 final class SetRandomCommands {
     private static final byte[] SREM = Ascii.bytes("SREM");
-    private static final byte[] DEL = Ascii.bytes("DEL");
 
     /// The maximum number of members in one propagated SREM.
     private static final int MEMBERS_PER_SREM = 1024;
@@ -92,7 +93,7 @@ final class SetRandomCommands {
             in.database().remove(key);
             in.event(KeyspaceEvents.SET, "spop", 1);
             in.event(KeyspaceEvents.GENERIC, "del", 1);
-            in.propagateInstead(DEL, in.bytes(1));
+            KeyDeletion.propagate(in, Directives.LAZY_SERVER_DELETE);
         } else {
             List<byte[]> chosen = new ArrayList<>();
             HeapBudget budget = new HeapBudget(in);

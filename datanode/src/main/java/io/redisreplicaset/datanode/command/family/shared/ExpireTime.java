@@ -40,6 +40,14 @@ public enum ExpireTime {
         return atMillis(in, in.longArgument(index));
     }
 
+    /// Whether a new expiry time has passed, so that the key or hash field must be deleted now. Always false on a
+    /// replica, which waits for the master's deletion instead.
+    public static boolean isPast(Invocation in, long unixMillis) {
+        return unixMillis <= in.nowMillis()
+                && !in.client().isUpstream()
+                && !in.node().replication().isReplica();
+    }
+
     private long atMillis(Invocation in, long given) {
         try {
             long millis = Math.multiplyExact(given, unitMillis);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param count the approximate number of elements per call
 /// @param pattern the MATCH pattern; null for all
 /// @param type the TYPE filter; null for all
-/// @param showsValues false with HSCAN's NOVALUES
+/// @param showsValues false with HSCAN's NOVALUES or ZSCAN's NOSCORES
 public record ScanOptions(
         long cursor,
         long count,
@@ -34,7 +34,12 @@ public record ScanOptions(
         String type = null;
         boolean showsValues = true;
         for (int i = cursorAt + 1; i < in.count(); i++) {
-            if (in.is(i, "novalues") && in.spec().group() == CommandGroup.HASH) {
+            if (in.is(i, "novalues")) {
+                if (in.spec().group() != CommandGroup.HASH) {
+                    throw new ErrorReply("ERR NOVALUES option can only be used in HSCAN");
+                }
+                showsValues = false;
+            } else if (in.is(i, "noscores") && in.spec().group() == CommandGroup.SORTED_SET) {
                 showsValues = false;
             } else if (i + 1 == in.count()) {
                 throw ErrorReply.syntax();

@@ -7,6 +7,7 @@
 /// | [DiffOperands] | the sets that SDIFF and ZDIFF subtract |
 /// | [ExpireTime], [ScanOptions] | TTL and expiry arguments; options of the SCAN commands |
 /// | [ResultPropagation] | propagates a stored sorted set instead of its command |
+/// | [KeyDeletion] | propagates DEL or UNLINK instead of a command |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.shared;
 

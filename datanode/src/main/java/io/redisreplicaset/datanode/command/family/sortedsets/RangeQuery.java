@@ -44,14 +44,12 @@ record RangeQuery(
         boolean showsScores = false;
         long offset = 0;
         long max = -1;
-        boolean hasLimit = false;
         for (int i = firstEnd + 2; i < in.count(); i++) {
             if (in.is(i, "withscores") && !isStored) {
                 showsScores = true;
             } else if (in.is(i, "limit") && i + 2 < in.count()) {
                 offset = in.longArgument(i + 1);
                 max = in.longArgument(i + 2);
-                hasLimit = true;
                 i += 2;
             } else if (given == Kind.ANY && in.is(i, "rev")) {
                 isReversed = true;
@@ -66,7 +64,7 @@ record RangeQuery(
         if (kind == Kind.ANY) {
             kind = Kind.POSITIONS;
         }
-        if (hasLimit && kind == Kind.POSITIONS) {
+        if (max != -1 && kind == Kind.POSITIONS) {
             throw new ErrorReply(
                     "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
         }

@@ -93,7 +93,7 @@ public final class SortedSetCommands {
                         -3,
                         "2.8.0",
                         "Returns the next batch of sorted set members for a cursor.")
-                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
+                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [NOSCORES@8.0.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY)
@@ -147,7 +147,9 @@ public final class SortedSetCommands {
     private static void rank(Invocation in, boolean fromEnd) {
         boolean showsScore = in.count() == 4 && in.is(3, "withscore");
         if (in.count() > 3 && !showsScore) {
-            throw ErrorReply.wrongArity(in.spec().name());
+            throw in.count() == 4
+                    ? ErrorReply.syntax()
+                    : ErrorReply.wrongArity(in.spec().name());
         }
         SortedSetValue set = in.sortedSet(in.lookupRead(1));
         Request request = in.request();
@@ -177,10 +179,9 @@ public final class SortedSetCommands {
         });
     }
 
-    /// Formats a score for ZSCAN. As in Redis, a listpack-encoded sorted set prints whole numbers without an exponent.
+    /// Formats a score for ZSCAN. As in Redis, the text depends on the encoding.
     private static byte[] scanText(double score, boolean isListpack) {
-        boolean isInteger = isListpack && score == (long) score && Math.abs(score) < Long.MAX_VALUE;
-        return isInteger ? Ascii.bytes(Long.toString((long) score)) : FloatText.bytes(score);
+        return Ascii.bytes(isListpack ? FloatText.text(score) : FloatText.longForm(score));
     }
 
     private static void random(Invocation in) {

@@ -8,9 +8,11 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import java.util.function.Predicate;
@@ -66,7 +68,7 @@ final class CompareCommands {
     private static void deleteIf(Invocation in, Predicate<StoredKey> condition) {
         StoredKey key = in.lookupWrite(1);
         if (key != null && condition.test(key)) {
-            StringCommands.delete(in, key);
+            KeyDeletion.run(in, key, Directives.LAZY_USER_DELETE);
             in.reply().integer(1);
         } else {
             in.reply().integer(0);

@@ -11,9 +11,7 @@ import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeySpec;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
-import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
-import io.redisreplicaset.datanode.text.DecimalText;
 
 /// MSETEX: sets all keys or none, with one TTL. It is propagated as one SET per key.
 final class MsetexCommand {
@@ -62,18 +60,11 @@ final class MsetexCommand {
         if (expireAt >= 0) {
             in.database().reserveExpiries(keys);
         }
-        byte[][] expiry = expiryOption(expireAt);
+        byte[][] expiry = SetOptions.expiryOption(expireAt);
         for (int i = FIRST_KEY; i < end; i += 2) {
             SetCommand.store(in, i, i + 1, expireAt);
             in.propagateAround(new byte[][] {SET, in.bytes(i)}, i + 1, expiry);
         }
         in.reply().integer(1);
-    }
-
-    private static byte[][] expiryOption(long expireAt) {
-        if (expireAt >= 0) {
-            return new byte[][] {Ascii.bytes("PXAT"), DecimalText.bytes(expireAt)};
-        }
-        return expireAt == StoredKey.SAME_EXPIRY ? new byte[][] {Ascii.bytes("KEEPTTL")} : new byte[0][];
     }
 }

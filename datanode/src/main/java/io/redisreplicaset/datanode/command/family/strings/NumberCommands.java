@@ -85,7 +85,7 @@ final class NumberCommands {
         in.reply().integer(after);
     }
 
-    private static long number(@Nullable StoredString value) {
+    static long number(@Nullable StoredString value) {
         if (value == null) {
             return 0;
         }
@@ -120,7 +120,7 @@ final class NumberCommands {
     /// Parses an operand of INCRBYFLOAT.
     ///
     /// @return null for infinity, which the caller rejects with a different error than invalid text
-    private static @Nullable BigDecimal finite(byte[] bytes, int length) {
+    static @Nullable BigDecimal finite(byte[] bytes, int length) {
         BigDecimal number = DecimalFraction.parse(bytes, length);
         if (number == null && !DecimalFraction.isInfinite(bytes, length)) {
             throw ErrorReply.notAFloat();

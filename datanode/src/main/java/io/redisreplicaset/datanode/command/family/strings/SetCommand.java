@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.family.strings;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
+import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
@@ -50,7 +51,7 @@ final class SetCommand {
         if (!options.returnsOld()) {
             in.reply().ok();
         }
-        if (expireAt >= 0) {
+        if (expireAt >= 0 && !options.hasPxat()) {
             propagateWithTime(in, 2, expireAt);
         } else if (options.readsOld()) {
             propagateDecided(in);
@@ -136,8 +137,8 @@ final class SetCommand {
         }
         long expireAt = unit == null ? -1 : unit.positive(in, timeIndex);
         StringCommands.replyValue(in, value);
-        if (unit != null && expireAt <= in.nowMillis()) {
-            deleteAsExpired(in, key);
+        if (unit != null && ExpireTime.isPast(in, expireAt)) {
+            KeyDeletion.run(in, key, Directives.LAZY_EXPIRE);
         } else if (unit != null) {
             in.database().expireAt(key, expireAt);
             in.touched(1);
@@ -150,12 +151,6 @@ final class SetCommand {
             in.event(KeyspaceEvents.GENERIC, "persist", 1);
             in.propagateInstead(Ascii.bytes("PERSIST"), in.bytes(1));
         }
-    }
-
-    private static void deleteAsExpired(Invocation in, StoredKey key) {
-        in.delete(1, key);
-        boolean lazily = in.node().settings().isOn(Directives.LAZY_EXPIRE);
-        in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
     }
 
     /// The key access that SET needs: it reads the old value only with GET or a [ValueCondition].

@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.ExpireTime;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
 import org.jspecify.annotations.Nullable;
 
 /// The options that follow the value in SET, and the last value in MSETEX.
@@ -97,6 +99,10 @@ final class SetOptions {
         return keepsTtl ? StoredKey.SAME_EXPIRY : StoredKey.NO_EXPIRY;
     }
 
+    boolean hasPxat() {
+        return unit == ExpireTime.UNIX_MILLIS;
+    }
+
     boolean returnsOld() {
         return returnsOld;
     }
@@ -111,5 +117,13 @@ final class SetOptions {
             return condition.holds(in, Invocation.string(key), comparedIndex);
         }
         return key == null ? !onlyIfPresent : !onlyIfAbsent;
+    }
+
+    /// The option of SET that gives a key this expiry time, [StoredKey#NO_EXPIRY] or [StoredKey#SAME_EXPIRY].
+    static byte[][] expiryOption(long expireAt) {
+        if (expireAt >= 0) {
+            return new byte[][] {Ascii.bytes("PXAT"), DecimalText.bytes(expireAt)};
+        }
+        return expireAt == StoredKey.SAME_EXPIRY ? new byte[][] {Ascii.bytes("KEEPTTL")} : new byte[0][];
     }
 }

@@ -167,6 +167,7 @@ public final class StringCommands {
         MsetexCommand.register(table);
         CompareCommands.register(table);
         NumberCommands.register(table);
+        IncrexCommand.register(table);
         LcsCommand.register(table);
     }
 
@@ -212,14 +213,9 @@ public final class StringCommands {
         StoredKey key = in.lookupRead(1);
         replyValue(in, Invocation.string(key));
         if (key != null) {
-            delete(in, key);
+            in.delete(1, key);
+            in.propagateInstead(Ascii.bytes("DEL"), in.bytes(1));
         }
-    }
-
-    static void delete(Invocation in, StoredKey key) {
-        in.delete(1, key);
-        boolean lazily = in.node().settings().isOn(Directives.LAZY_USER_DELETE);
-        in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
     }
 
     private static void strLen(Invocation in) {

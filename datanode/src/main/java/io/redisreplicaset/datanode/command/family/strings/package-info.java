@@ -11,6 +11,7 @@
 /// | `CompareCommands` | DELEX, DELIFEQ and DIGEST |
 /// | `SetOptions` | the options of SET and MSETEX |
 /// | `MsetexCommand` | MSETEX |
+/// | `IncrexCommand`, `IncrexOptions`, `CounterType` | INCREX; its options; its integer and float arithmetic |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.strings;
 
