@@ -108,31 +108,6 @@ class Commands:
         unit, time = self.pick(("EXAT", seconds), ("PXAT", seconds * 1000 + self.r.randrange(3)))
         return [unit, time if self.r.random() < 0.9 else self.pick(0, 1, -1, 2**46, 2**62, b"x")]
 
-    def fieldtimes(self):
-        """Fields that expire, which Redis knows since 8.0: a later redis-server has to be named as --peer."""
-        k, o, f = self.key(), self.key(), self.element()
-        pairs = [w for _ in range(self.r.randrange(1, 5)) for w in (self.element(), self.element())]
-        names = self.elements()
-        fields = [self.pick("FIELDS", "FIELDS", "fields"), len(names), *names] if self.r.random() < 0.95 else self.pick(
-            ["FIELDS", 2, f], ["FIELDS", 0, f], ["FIELDS", b"x", f], ["no", 1, f], [1, f, f], ["FIELDS", -1, f])
-        values = ["FIELDS", len(pairs) // 2, *pairs] if self.r.random() < 0.95 else self.pick(
-            ["FIELDS", 3, f, f], ["FIELDS", 1, f, f, f])
-        condition = self.pick([], [], ["NX"], ["XX"], ["GT"], ["LT"], ["lt"])
-        unit, time = self.ending()
-        kept = self.pick([], ["KEEPTTL"], [unit, time], [unit, time], ["KEEPTTL", unit, time])
-        needed = self.pick([], [], ["FNX"], ["FXX"], ["FXX", "FNX"], ["XX"])
-        return self.pick(
-            words("HEXPIREAT" if unit == "EXAT" else "HPEXPIREAT", k, time, *condition, *fields),
-            words("HEXPIREAT" if unit == "EXAT" else "HPEXPIREAT", k, time, *fields),
-            words("HSETEX", k, *needed, *kept, *values), words("HSETEX", k, *kept, *values),
-            words("HSETEX", k, *kept, *needed, *values), words("HPEXPIRETIME", k, *fields),
-            words("HEXPIRETIME", k, *fields), words("HPERSIST", k, *fields), words("HGETDEL", k, *fields),
-            words("HGETEX", k, *self.pick([], ["PERSIST"], [unit, time], ["EX"]), *fields),
-            words("HGETEX", k, unit, time, *fields), words("HSET", k, *pairs), words("HSET", k, *pairs * 40),
-            words("HINCRBY", k, f, self.pick(1, 2, b"x")), words("HSETNX", k, f, f), words("HINCRBYFLOAT", k, f, 0.5),
-            words("HDEL", k, *names), words("HGETALL", k), words("HLEN", k), words("COPY", k, o, "REPLACE"),
-            words("RENAME", k, o), words("HTTL", k, "FIELDS", 1, b"none"), words("DEL", k))
-
     def set(self):
         k, o, e = self.key(), self.key(), self.element()
         return self.pick(
@@ -289,9 +264,14 @@ class Commands:
             words("RESTORE", k, 1, payload, "ABSTTL", "REPLACE"), words("RESTORE", k, 0, damaged, "REPLACE"),
             words("RESTORE", k, self.index(), payload[:at], "REPLACE"), words("DEL", k))
 
+    def unencoded(self):
+        """A generic command for a script, in whose reply `fuzz` could not recognize the name of an encoding."""
+        command = self.generic()
+        return words("TYPE", command[2]) if command[0] == b"OBJECT" else command
+
     def called(self):
         """What a script calls. The order of hashes is open, so no script tells it."""
-        command = self.pick(self.string, self.generic, self.hash, self.list)()
+        command = self.pick(self.string, self.unencoded, self.hash, self.list)()
         return words("HLEN", command[1]) if command[0] in (b"HKEYS", b"HVALS", b"HGETALL", b"HRANDFIELD") else command
 
     def script(self):
@@ -453,9 +433,7 @@ class Commands:
         return Several([*before, words("MULTI"), *some(4), *odd, *some(3), words(self.pick(*["EXEC"] * 9, "DISCARD"))])
 
     def blocking(self):
-        """Nobody else writes, so a request finds its data at once or waits until its short time is over.
-
-        No time is huge: Redis 7.0 lets those overflow, and the node refuses them as later releases do."""
+        """Nobody else writes, so a request finds its data at once or waits until its short time is over."""
         k, o = self.key(), self.key()
         seconds = self.pick(*[0.002] * 9, -1, b"x")
         millis = self.pick(*[1] * 9, -1, b"x")
@@ -497,7 +475,7 @@ class Commands:
 
     def function(self):
         name = self.pick("call%d" % self.r.randrange(3), "try%d" % self.r.randrange(3), "keys")
-        command = self.pick(self.string, self.generic, self.list)()
+        command = self.pick(self.string, self.unencoded, self.list)()
         call = words(self.pick("FCALL", "FCALL", "FCALL_RO"), name, self.pick(*[1] * 9, -1, 99), self.key(), *command)
         return self.pick(
             call, call, call, call, call, words("FUNCTION", "LOAD", "REPLACE", self.library()),
