@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -168,6 +169,12 @@ public final class Invocation {
         isInTransaction = true;
     }
 
+    /// Whether expired keys and fields still exist for this command, because another server decides when they go.
+    public boolean seesExpired() {
+        return client.isUpstream()
+                || (client.isImportSource() && node.settings().isOn(Directives.IMPORT_MODE));
+    }
+
     /// Whether the command was called from a script.
     public boolean isFromScript() {
         return isOfScripts;
@@ -315,7 +322,7 @@ public final class Invocation {
             return null;
         }
         HashValue hash = compound(key, HashValue.class);
-        return client.isUpstream() ? hash : hash.asOf(nowMillis);
+        return seesExpired() ? hash : hash.asOf(nowMillis);
     }
 
     /// The key's sorted set value; null if the key is null. Throws WRONGTYPE for other types.

@@ -229,6 +229,9 @@ public final class Directives {
     public static final Directive<Boolean> LAZY_USER_DELETE = yesNo("lazyfree-lazy-user-del", false, Change.LIVE);
     public static final Directive<Boolean> LAZY_SERVER_DELETE = yesNo("lazyfree-lazy-server-del", false, Change.LIVE);
 
+    /// Suspends expiry and eviction while a migration tool replays another server's writes.
+    public static final Directive<Boolean> IMPORT_MODE = yesNo("import-mode", false, Change.LIVE);
+
     /// With `relaxed`, RESTORE tries to read a payload of an unknown RDB version.
     public static final Directive<String> RDB_VERSION_CHECK =
             add("rdb-version-check", null, new ValueType.Choice(List.of("strict", "relaxed")), "strict", Change.LIVE);

@@ -15,7 +15,6 @@ final class OtherVersionDirectives {
     private static final List<Directive<?>> DEFAULT_ONLY = List.of(
             only("tls-auth-clients-user", "off", "a certificate does not log a client in here, use AUTH"),
             only("unixsocketgroup", "", "this node does not change the socket's group, use a setgid directory"),
-            only("import-mode", "no", "this node cannot suspend expiry and eviction"),
             only("stream-idmp-duration", "100", NO_DEDUPLICATION),
             only("stream-idmp-maxsize", "100", NO_DEDUPLICATION),
             only("lua-enable-deprecated-api", "no", NO_DEPRECATED_LUA),

@@ -51,9 +51,7 @@ final class ConfigFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"tls-auth-clients-user CN", "unixsocketgroup app", "import-mode yes", "shutdown-on-sigterm safe"
-            })
+    @ValueSource(strings = {"tls-auth-clients-user CN", "unixsocketgroup app", "shutdown-on-sigterm safe"})
     void a_value_that_is_unsafe_to_ignore_is_refused(String line) {
         assertThatThrownBy(() -> load(line)).hasMessageContainingAll(line, "must be");
     }

@@ -59,6 +59,7 @@ public final class Client {
     private boolean isMonitor;
     private boolean isNoEvict;
     private boolean isNoTouch;
+    private boolean isImportSource;
     private boolean isStatusWatcher;
     private long lastInteractionMillis;
     private long lastUnreadBytes;
@@ -380,6 +381,15 @@ public final class Client {
 
     public void noTouch(boolean value) {
         isNoTouch = value;
+    }
+
+    /// CLIENT IMPORT-SOURCE: the client sees expired keys while `import-mode` is on.
+    public boolean isImportSource() {
+        return isImportSource;
+    }
+
+    public void importSource(boolean value) {
+        isImportSource = value;
     }
 
     /// Whether the client has subscribed to this node's status updates, as the operator does with REPLICASET WATCH.

@@ -88,6 +88,9 @@ public final class ClientLine {
         if (client.isNoTouch()) {
             flags.append('T');
         }
+        if (client.isImportSource()) {
+            flags.append('I');
+        }
         return flags.isEmpty() ? "N" : flags.toString();
     }
 

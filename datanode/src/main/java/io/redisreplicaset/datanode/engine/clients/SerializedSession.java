@@ -91,6 +91,9 @@ final class SerializedSession {
         field(out, "reply", word(client.replyMode()));
         field(out, "no-evict", client.isNoEvict() ? 1 : 0);
         field(out, "no-touch", client.isNoTouch() ? 1 : 0);
+        if (client.isImportSource()) {
+            field(out, "import-source", 1); // only if set, because earlier releases reject the field
+        }
         field(out, "last-write", client.lastWriteOffset());
         field(out, "watches", client.watched().areAny() ? 1 : 0);
     }
@@ -174,6 +177,7 @@ final class SerializedSession {
             case "reply" -> client.replyMode(replyMode(line.text(1)));
             case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
             case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
+            case "import-source" -> client.importSource(number(line, 0, 1) == 1);
             case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
             case "watches" -> watch(number(line, 0, 1) == 1);
             case "channel" -> node.pubSub().subscribe(client, channel(line, false));

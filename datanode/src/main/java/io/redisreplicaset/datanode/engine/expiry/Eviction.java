@@ -103,7 +103,7 @@ public final class Eviction {
         boolean hasMemory = true;
         isBehind = false;
         if (use.isOverLimit()) {
-            hasMemory = deletionsSuspended.getAsBoolean() || evict();
+            hasMemory = deletionsSuspended.getAsBoolean() || (!settings.isOn(Directives.IMPORT_MODE) && evict());
             use.full(!hasMemory);
             stats.excess(use.isOverLimit(), clock.nanos());
         } else if (stats.isInExcess()) {

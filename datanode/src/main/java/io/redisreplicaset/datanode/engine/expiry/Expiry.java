@@ -103,7 +103,8 @@ public final class Expiry implements KeyLookup, InfoSource {
         this.use = memoryUse;
         this.stats = stats;
         this.events = events;
-        this.deletionsSuspended = deletionsSuspended;
+        this.deletionsSuspended =
+                () -> deletionsSuspended.getAsBoolean() || env.settings().isOn(Directives.IMPORT_MODE);
         this.sweepsAsReplica = sweepsAsReplica;
         this.random = env.random();
         this.keyCursors = new int[keyspace.databaseCount()];
@@ -154,7 +155,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     }
 
     private @Nullable StoredKey expireIfNeeded(Invocation in, @Nullable StoredKey found, Lookup lookup) {
-        if (found == null || in.client().isUpstream()) {
+        if (found == null || in.seesExpired()) {
             return found;
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {

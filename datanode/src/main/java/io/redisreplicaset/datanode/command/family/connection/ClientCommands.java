@@ -20,6 +20,7 @@ import io.redisreplicaset.datanode.command.client.Tracking;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -186,6 +187,16 @@ final class ClientCommands {
                                 .help("(ON|OFF)")
                                 .flags(NOSCRIPT, LOADING, STALE, RUNS_WHILE_PAUSED),
                         ClientCommands::noTouch)
+                .sub(
+                        named(
+                                        "import-source",
+                                        3,
+                                        "8.1.0",
+                                        "Sets whether this connection sees expired keys in import mode.")
+                                .arguments("enabled(ON|OFF)")
+                                .help("(ON|OFF)")
+                                .flags(NOSCRIPT, LOADING, STALE),
+                        ClientCommands::importSource)
                 .sub(
                         named(
                                         "capa",
@@ -430,6 +441,15 @@ final class ClientCommands {
 
     private static void noTouch(Invocation in) {
         in.client().noTouch(isOn(in));
+        in.reply().ok();
+    }
+
+    private static void importSource(Invocation in) {
+        boolean isOn = isOn(in);
+        if (isOn && !in.node().settings().isOn(Directives.IMPORT_MODE)) {
+            throw new ErrorReply("ERR Server is not in import mode");
+        }
+        in.client().importSource(isOn);
         in.reply().ok();
     }
 

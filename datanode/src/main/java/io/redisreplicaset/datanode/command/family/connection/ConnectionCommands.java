@@ -223,6 +223,7 @@ public final class ConnectionCommands {
         in.node().invalidations().stop(client);
         client.monitor(false);
         client.noTouch(false);
+        client.importSource(false);
         client.database(0);
         client.protocol(2);
         in.node().clients().name(client, "");

@@ -57,8 +57,7 @@ final class ScanCommands {
 
         void add(StoredKey key) {
             count++;
-            // Expired keys are hidden from clients, but not from commands replicated from the master.
-            if (key.isExpired(in.nowMillis()) && !in.client().isUpstream()) {
+            if (key.isExpired(in.nowMillis()) && !in.seesExpired()) {
                 bytes += KEY_BYTES + key.length();
                 if (bytes < MAX_GATHERED_BYTES) {
                     expired.add(key.bytes());
@@ -83,7 +82,7 @@ final class ScanCommands {
         long cursor = 0;
         do {
             cursor = in.database().scan(cursor, key -> {
-                if (!key.isExpired(in.nowMillis())) {
+                if (!key.isExpired(in.nowMillis()) || in.seesExpired()) {
                     byte[] bytes = key.bytes();
                     if (GlobPattern.matches(pattern, bytes, in::spend)) {
                         in.reply().bulk(bytes);

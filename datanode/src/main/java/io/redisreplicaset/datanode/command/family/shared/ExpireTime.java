@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.family.shared;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 
 /// Converts the TTL and expiry arguments of SET, GETEX and the EXPIRE family to Unix milliseconds.
 public enum ExpireTime {
@@ -41,11 +42,12 @@ public enum ExpireTime {
     }
 
     /// Whether a new expiry time has passed, so that the key or hash field must be deleted now. Always false on a
-    /// replica, which waits for the master's deletion instead.
+    /// replica and in import mode, where the other server sends the deletion.
     public static boolean isPast(Invocation in, long unixMillis) {
         return unixMillis <= in.nowMillis()
                 && !in.client().isUpstream()
-                && !in.node().replication().isReplica();
+                && !in.node().replication().isReplica()
+                && !in.node().settings().isOn(Directives.IMPORT_MODE);
     }
 
     private long atMillis(Invocation in, long given) {

@@ -1,0 +1,41 @@
+package io.redisreplicaset.datanode.engine.expiry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import org.junit.jupiter.api.Test;
+
+/// Tests `import-mode` and CLIENT IMPORT-SOURCE, which come from Valkey.
+final class ImportModeTest {
+
+    private final EngineUnderTest node = new EngineUnderTest("import-mode yes");
+    private final ClientUnderTest importer = node.client();
+    private final ClientUnderTest other = node.client();
+
+    @Test
+    void expired_keys_stay_but_only_the_importer_sees_them() {
+        importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "MSET a 1 b 1", "PEXPIREAT a 1", "PEXPIRE b 1");
+        node.advanceTime(1000);
+
+        assertThat(other.sendPipeline("GET a", "DBSIZE", "INCR b")).isEqualTo("nil\n:2\n:1");
+        assertThat(importer.send("INCR a")).isEqualTo(":2");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void keys_expire_once_the_mode_is_off() {
+        importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "SET a 1 PXAT 1", "CONFIG SET import-mode no");
+
+        assertThat(importer.sendPipeline("GET a", "DBSIZE")).isEqualTo("nil\n:0");
+        assertThat(other.send("CLIENT IMPORT-SOURCE ON")).isEqualTo("-ERR Server is not in import mode");
+    }
+
+    @Test
+    void writes_fail_instead_of_evicting() {
+        importer.sendPipeline("SET a 1", "CONFIG SET maxmemory-policy allkeys-lru maxmemory 1");
+
+        assertThat(importer.send("SET b 1")).startsWith("-OOM");
+        assertThat(importer.send("DBSIZE")).isEqualTo(":1");
+    }
+}
