@@ -120,13 +120,14 @@ class Commands:
             words("SINTERCARD", 2, k, o, "LIMIT", self.count()), words("SRANDMEMBER", k, 10000), words("SPOP", k, 0))
 
     def list(self):
+        """LSET gets no huge index: Redis 7.4 cuts it to 32 bits, and overwrites the wrong element."""
         k, o, e = self.key(), self.key(), self.element()
         side = self.pick("LEFT", "RIGHT", "left", "up")
         return self.pick(
             words("RPUSH", k, *self.elements(12)), words("LPUSH", k, *self.elements(12)), words("RPUSHX", k, e),
             words("LPUSHX", k, e), words("LPOP", k), words("RPOP", k), words("LPOP", k, self.count()),
             words("RPOP", k, self.count()), words("LLEN", k), words("LRANGE", k, self.index(), self.index()),
-            words("LINDEX", k, self.index()), words("LSET", k, self.index(), e),
+            words("LINDEX", k, self.index()), words("LSET", k, self.count(), e),
             words("LINSERT", k, self.pick("BEFORE", "AFTER", "IN"), e, self.element()),
             words("LREM", k, self.count(), e), words("LTRIM", k, self.index(), self.index()), words("LPOS", k, e),
             words("LPOS", k, e, "RANK", self.index(), "COUNT", 0), words("LPOS", k, e, "MAXLEN", self.count()),

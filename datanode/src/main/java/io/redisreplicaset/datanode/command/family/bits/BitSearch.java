@@ -18,7 +18,7 @@ final class BitSearch {
 
     static void register(CommandTable table) {
         table.add(define(CommandGroup.BITMAP, "bitcount", -2, "2.6.0", "Counts the 1 bits in a string.")
-                .arguments("key [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
+                .arguments("key [range(start:integer [end-unit-block(end:integer [unit(BYTE|BIT)@7.0.0])])]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
