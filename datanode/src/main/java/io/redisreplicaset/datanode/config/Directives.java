@@ -250,7 +250,7 @@ public final class Directives {
     public static final Directive<Long> LIST_MAX_LISTPACK_SIZE = add(
             "list-max-listpack-size",
             "list-max-ziplist-size",
-            new ValueType.IntegerRange(-5, INT_MAX),
+            new ValueType.IntegerRange(Integer.MIN_VALUE, INT_MAX),
             -2L,
             Change.LIVE);
     public static final Directive<Long> STREAM_NODE_MAX_BYTES =

@@ -240,9 +240,9 @@ final class ClientCommands {
 
     private static void setInfo(Invocation in) {
         if (in.is(2, "lib-name")) {
-            in.node().clients().libraryName(in.client(), checkedName(in.text(3), "lib-name"));
+            in.node().clients().libraryName(in.client(), checkedName(in.text(3), in.text(2)));
         } else if (in.is(2, "lib-ver")) {
-            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), "lib-ver"));
+            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), in.text(2)));
         } else {
             throw new ErrorReply("ERR Unrecognized option '" + in.text(2) + "'");
         }
