@@ -14,7 +14,6 @@ final class OtherVersionDirectives {
 
     private static final List<Directive<?>> DEFAULT_ONLY = List.of(
             only("tls-auth-clients-user", "off", "a certificate does not log a client in here, use AUTH"),
-            only("import-mode", "no", "this node cannot suspend expiry and eviction"),
             only("stream-idmp-duration", "100", NO_DEDUPLICATION),
             only("stream-idmp-maxsize", "100", NO_DEDUPLICATION),
             only("lua-enable-deprecated-api", "no", NO_DEPRECATED_LUA),
@@ -34,8 +33,6 @@ final class OtherVersionDirectives {
 
     private static final List<Directive<?>> DATA = List.of(
             text("hash-seed", ""),
-            whole("set-max-listpack-entries", 128),
-            whole("set-max-listpack-value", 64),
             whole("list-max-ziplist-entries", 512),
             whole("list-max-ziplist-value", 64),
             whole("array-slice-size", 4096),
@@ -46,7 +43,6 @@ final class OtherVersionDirectives {
             whole("active-defrag-cycle-us", 500));
 
     private static final List<Directive<?>> PERSISTENCE_AND_REPLICATION = List.of(
-            choice("rdb-version-check", "strict", "relaxed"),
             whole("aof-load-corrupt-tail-max-size", 0),
             yesNo("aof-load-broken", false),
             whole("aof-load-broken-max-size", 4096),

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.command.client.Tracking;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
@@ -182,6 +183,16 @@ final class ClientCommands {
                         ClientCommands::noTouch)
                 .sub(
                         named(
+                                        "import-source",
+                                        3,
+                                        "8.1.0",
+                                        "Sets whether this connection sees expired keys in import mode.")
+                                .arguments("enabled(ON|OFF)")
+                                .help("(ON|OFF)")
+                                .flags(NOSCRIPT, LOADING, STALE),
+                        ClientCommands::importSource)
+                .sub(
+                        named(
                                         "capa",
                                         -3,
                                         "8.0.0",
@@ -223,9 +234,9 @@ final class ClientCommands {
 
     private static void setInfo(Invocation in) {
         if (in.is(2, "lib-name")) {
-            in.node().clients().libraryName(in.client(), checkedName(in.text(3), "lib-name"));
+            in.node().clients().libraryName(in.client(), checkedName(in.text(3), in.text(2)));
         } else if (in.is(2, "lib-ver")) {
-            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), "lib-ver"));
+            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), in.text(2)));
         } else {
             throw new ErrorReply("ERR Unrecognized option '" + in.text(2) + "'");
         }
@@ -348,6 +359,15 @@ final class ClientCommands {
 
     private static void noTouch(Invocation in) {
         in.client().noTouch(isOn(in));
+        in.reply().ok();
+    }
+
+    private static void importSource(Invocation in) {
+        boolean isOn = isOn(in);
+        if (isOn && !in.node().settings().isOn(Directives.IMPORT_MODE)) {
+            throw new ErrorReply("ERR Server is not in import mode");
+        }
+        in.client().importSource(isOn);
         in.reply().ok();
     }
 

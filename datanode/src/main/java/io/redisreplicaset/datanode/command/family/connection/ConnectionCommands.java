@@ -229,6 +229,7 @@ public final class ConnectionCommands {
         client.monitor(false);
         client.noTouch(false);
         client.noEvict(false);
+        client.importSource(false);
         client.database(0);
         client.protocol(2);
         in.node().clients().name(client, "");
