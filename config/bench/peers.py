@@ -1,0 +1,19 @@
+"""The current releases of Valkey and Redis that benchmarks compare the data node with."""
+
+import os
+import sys
+from pathlib import Path
+
+CACHE = Path(os.environ.get("RRS_CLUSTER_HOME", Path.home() / ".cache/rrs-cluster"))
+
+
+def current() -> dict[str, str]:
+    """Returns each peer's program by name, or exits if one is not installed."""
+    programs = {
+        "Valkey 9.1": os.environ.get("RRS_VALKEY_SERVER", str(CACHE / "valkey/bin/valkey-server")),
+        "Redis 8.8": str(CACHE / "redis-8.8/bin/redis-server"),
+    }
+    for program in programs.values():
+        if not os.access(program, os.X_OK):
+            sys.exit(f"{program} not found: run `config/test/tools all`")
+    return programs
