@@ -118,6 +118,7 @@ final class ArchitectureTest {
                     "membership",
                     "persistence",
                     "resp",
+                    "script",
                     "sentinel",
                     "text",
                     "tls")));

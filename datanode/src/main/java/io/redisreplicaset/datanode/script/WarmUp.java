@@ -6,8 +6,8 @@ import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 
-/// Loads and links the Lua interpreter's classes by running one script in a throwaway engine. A replica runs no
-/// scripts, so without this the first script after a promotion stalls the main thread for that work.
+/// Loads and links the Lua interpreter's classes by running one script in a throwaway engine. Without this, the
+/// first script after a start or a promotion would stall the main thread for that work.
 public final class WarmUp {
     private static final int REPLY_BYTES = 1024;
 

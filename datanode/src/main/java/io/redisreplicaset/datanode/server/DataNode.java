@@ -37,6 +37,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
+import io.redisreplicaset.datanode.script.WarmUp;
 import io.redisreplicaset.datanode.server.admin.Admin;
 import io.redisreplicaset.datanode.server.files.AclStartupLoader;
 import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
@@ -376,9 +377,10 @@ final class DataNode {
         if (settings.isOn(Directives.EXIT_WHEN_STDIN_CLOSES)) {
             StdinWatch.start(() -> shutdown.signalled("SIGTERM"));
         }
-        membership.ifPresent(present -> present.member().warmUp());
+
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
+            byte[] _ = WarmUp.run();
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         } else {
             systemd.ready(settings, log);

@@ -35,7 +35,6 @@ import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
-import io.redisreplicaset.datanode.script.WarmUp;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -117,11 +116,6 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         return membership != null
                 && membership.isOrWasMaster()
                 && membership.source().stage().flatMap(SourceStage::refusal).isEmpty();
-    }
-
-    /// Warms up code at startup, so that the first requests after a promotion are not delayed.
-    public void warmUp() {
-        byte[] _ = WarmUp.run();
     }
 
     /// Injects the dependencies that are created after this object.
