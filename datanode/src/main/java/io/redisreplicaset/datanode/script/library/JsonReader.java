@@ -10,7 +10,9 @@ import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaUserdata;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.NumberText;
+import io.redisreplicaset.datanode.script.lua.ShortDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -239,6 +241,24 @@ final class JsonReader {
     }
 
     private Token number() {
+        int length = 0;
+        while (length < LONGEST_NUMBER && !endsValue(peek(length))) {
+            length++;
+        }
+        LuaNumber plain = ShortDecimal.parse(json, at, at + length);
+        if (plain == null) {
+            return anyNumber();
+        }
+        at += length;
+        value = plain;
+        return Token.T_NUMBER;
+    }
+
+    private static boolean endsValue(int c) {
+        return c <= ' ' || c == ',' || c == ']' || c == '}';
+    }
+
+    private Token anyNumber() {
         Matcher matcher = NUMBER.matcher(latin(0, LONGEST_NUMBER));
         LuaNumber number = matcher.lookingAt() ? NumberText.parse(LuaString.of(matcher.group())) : null;
         if (number == null) {
@@ -252,7 +272,20 @@ final class JsonReader {
     // ------------------------------------------------------------------ strings
 
     private Token string() {
-        at++;
+        int end = ++at;
+        while (end < json.length && json[end] != '"' && json[end] != '\\' && json[end] != 0) {
+            end++;
+        }
+        if (peek(end - at) != '"') {
+            return escapedString();
+        }
+        call.meter().charge(end - at);
+        value = new LuaString(Arrays.copyOfRange(json, at, end));
+        at = end + 1;
+        return Token.T_STRING;
+    }
+
+    private Token escapedString() {
         LuaBuffer text = new LuaBuffer(call.meter());
         while (peek(0) != '"') {
             int c = peek(0);

@@ -66,25 +66,28 @@ final class JsonWriter {
 
     private void add(LuaString text) {
         out.add('"');
+        int written = 0;
         for (int i = 0; i < text.length(); i++) {
             int c = text.at(i);
-            switch (c) {
-                case '"', '\\', '/' -> out.add('\\').add(c);
-                case '\b' -> out.add("\\b");
-                case '\t' -> out.add("\\t");
-                case '\n' -> out.add("\\n");
-                case '\f' -> out.add("\\f");
-                case '\r' -> out.add("\\r");
-                default -> {
-                    if (c < ' ' || c == 127) {
-                        out.add("\\u00").add(Character.forDigit(c >> 4, 16)).add(Character.forDigit(c & 15, 16));
-                    } else {
-                        out.add(c);
-                    }
-                }
+            if (c < ' ' || c == '"' || c == '\\' || c == '/' || c == 127) {
+                out.add(text.bytes(), written, i - written);
+                addEscaped(c);
+                written = i + 1;
             }
         }
-        out.add('"');
+        out.add(text.bytes(), written, text.length() - written).add('"');
+    }
+
+    private void addEscaped(int c) {
+        switch (c) {
+            case '"', '\\', '/' -> out.add('\\').add(c);
+            case '\b' -> out.add("\\b");
+            case '\t' -> out.add("\\t");
+            case '\n' -> out.add("\\n");
+            case '\f' -> out.add("\\f");
+            case '\r' -> out.add("\\r");
+            default -> out.add("\\u00").add(Character.forDigit(c >> 4, 16)).add(Character.forDigit(c & 15, 16));
+        }
     }
 
     private void add(LuaTable table) {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.script.lua;
 
 /// A Lua function together with its upvalues, the outer variables that it captures.
-public final class Closure implements LuaFunction {
+public final class Closure extends LuaFunction {
     private static final Upvalue[] NONE = {};
 
     final Prototype prototype;

@@ -58,18 +58,26 @@ abstract sealed class Frame {
 
         private @Nullable Upvalue captured;
 
-        Running(@Nullable Frame below, Closure closure, LuaValue[] arguments) {
+        /// The function's arguments are the `count` values of `source` that start at `from`.
+        Running(@Nullable Frame below, Closure closure, LuaValue[] source, int from, int count) {
             super(below);
             this.closure = closure;
             this.prototype = closure.prototype;
             this.code = prototype.code();
             this.constants = prototype.constants();
             this.registers = new LuaValue[prototype.registers()];
-            int named = Math.min(prototype.parameters(), arguments.length);
-            System.arraycopy(arguments, 0, registers, 0, named);
-            Arrays.fill(registers, named, registers.length, LuaNil.NIL);
-            boolean hasMore = prototype.isVararg() && arguments.length > named;
-            varargs = hasMore ? Arrays.copyOfRange(arguments, named, arguments.length) : NO_VALUES;
+            int named = Math.min(prototype.parameters(), count);
+            store(0, registers.length, source, from, named);
+            boolean hasMore = prototype.isVararg() && count > named;
+            varargs = hasMore ? Arrays.copyOfRange(source, from + named, from + count) : NO_VALUES;
+        }
+
+        /// Sets `wanted` registers, starting at `target`, to the given values. Missing values become nil.
+        void store(int target, int wanted, LuaValue[] source, int from, int count) {
+            // There are usually very few values, for which a loop is faster than System.arraycopy.
+            for (int i = 0; i < wanted; i++) {
+                registers[target + i] = i < count ? source[from + i] : LuaNil.NIL;
+            }
         }
 
         LuaValue value(int operand) {
@@ -112,19 +120,17 @@ abstract sealed class Frame {
         }
 
         /// Stores the results of the current call instruction and advances to the next instruction.
-        void receive(LuaValue[] results) {
+        ///
+        /// @param source holds the `count` results, starting at `from`; must not be modified afterwards
+        void receive(LuaValue[] source, int from, int count) {
             int op = code[at];
             int target = code[at + 1] + (op == Op.CALL_ITERATOR ? 3 : 0);
             int wanted = op == Op.TAIL_CALL || op == Op.TAIL_CALL_OPEN ? Op.OPEN : code[at + 3];
             at += Prototype.STRIDE;
             if (wanted == Op.OPEN) {
-                open = results;
-                return;
-            }
-            int there = Math.min(wanted, results.length);
-            System.arraycopy(results, 0, registers, target, there);
-            if (there < wanted) {
-                Arrays.fill(registers, target + there, target + wanted, LuaNil.NIL);
+                open = count == source.length ? source : Arrays.copyOfRange(source, from, from + count);
+            } else {
+                store(target, wanted, source, from, count);
             }
         }
 

@@ -20,40 +20,75 @@ final class Interpreter {
     }
 
     /// Executes the frame's instructions until another frame is on top of the stack.
+    ///
+    /// The most frequent instructions are handled right here, so that they cost a single dispatch.
     void run(Running frame) {
+        int[] code = frame.code;
+        LuaValue[] registers = frame.registers;
+        int next = frame.at;
         while (true) {
-            int at = frame.at;
-            int op = frame.code[at];
-            if (op >= Op.CALL) {
-                transfer(frame, op, at);
-                if (machine.top() != frame) {
+            int at = next;
+            frame.at = at;
+            next = at + Prototype.STRIDE;
+            int op = code[at];
+            int a = code[at + 1];
+            int b = code[at + 2];
+            int c = code[at + 3];
+            switch (op) {
+                case Op.MOVE -> registers[a] = frame.value(b);
+                case Op.GET_CAPTURED -> registers[a] = frame.closure.upvalues[b].get();
+                case Op.GET_GLOBAL -> registers[a] = operators.element(globals, frame.value(b));
+                case Op.GET_ELEMENT -> registers[a] = operators.element(frame.value(b), frame.value(c));
+                // A constant opcode lets the JIT compiler reduce each of these calls to one operation.
+                case Op.ADD -> registers[a] = operators.arithmetic(Op.ADD, frame.value(b), frame.value(c));
+                case Op.SUBTRACT -> registers[a] = operators.arithmetic(Op.SUBTRACT, frame.value(b), frame.value(c));
+                case Op.MULTIPLY -> registers[a] = operators.arithmetic(Op.MULTIPLY, frame.value(b), frame.value(c));
+                case Op.DIVIDE -> registers[a] = operators.arithmetic(Op.DIVIDE, frame.value(b), frame.value(c));
+                case Op.MODULO -> registers[a] = operators.arithmetic(Op.MODULO, frame.value(b), frame.value(c));
+                case Op.JUMP -> next = jumpUnless(false, at, a);
+                case Op.JUMP_UNLESS -> next = jumpUnless(frame.value(b).isTrue(), at, a);
+                case Op.JUMP_IF -> next = jumpUnless(!frame.value(b).isTrue(), at, a);
+                case Op.JUMP_UNLESS_EQUAL ->
+                    next = jumpUnless(operators.areEqual(frame.value(b), frame.value(c)), at, a);
+                case Op.JUMP_UNLESS_UNEQUAL ->
+                    next = jumpUnless(!operators.areEqual(frame.value(b), frame.value(c)), at, a);
+                case Op.JUMP_UNLESS_LESS -> next = jumpUnless(operators.isLess(frame.value(b), frame.value(c)), at, a);
+                case Op.JUMP_UNLESS_AT_MOST ->
+                    next = jumpUnless(operators.isAtMost(frame.value(b), frame.value(c)), at, a);
+                case Op.BEGIN_FOR -> next = jumpUnless(beginFor(frame, a), at, b);
+                case Op.NEXT_FOR ->
+                    next = jumpUnless(!enterIteration(frame, a, number(frame, a) + number(frame, a + 2)), at, b);
+                case Op.NEXT_ITERATOR -> {
+                    registers[a + 2] = registers[a + 3];
+                    next = jumpUnless(registers[a + 3].isNil(), at, b);
+                }
+                case Op.RETURN -> {
+                    machine.finish(frame, a, b);
                     return;
                 }
-            } else if (op >= Op.JUMP) {
-                jump(frame, op, at);
-            } else {
-                step(frame, op, at);
-                frame.at = at + Prototype.STRIDE;
+                case Op.CALL, Op.CALL_OPEN, Op.TAIL_CALL, Op.TAIL_CALL_OPEN, Op.RETURN_OPEN, Op.CALL_ITERATOR -> {
+                    if (op == Op.CALL && registers[a] instanceof Closure closure) {
+                        machine.enter(closure, registers, a + 1, b);
+                        return;
+                    }
+                    transfer(frame, op, a, b);
+                    if (machine.top() != frame) {
+                        return;
+                    }
+                }
+                default -> step(frame, op, a, b, c);
             }
         }
     }
 
     // ------------------------------------------------------------------ values
 
-    private void step(Running frame, int op, int at) {
-        int[] code = frame.code;
+    private void step(Running frame, int op, int a, int b, int c) {
         LuaValue[] registers = frame.registers;
-        int a = code[at + 1];
-        int b = code[at + 2];
-        int c = code[at + 3];
         switch (op) {
-            case Op.MOVE -> registers[a] = frame.value(b);
             case Op.CLEAR -> Arrays.fill(registers, a, a + b, LuaNil.NIL);
-            case Op.GET_CAPTURED -> registers[a] = frame.closure.upvalues[b].get();
             case Op.SET_CAPTURED -> frame.closure.upvalues[a].set(frame.value(b));
-            case Op.GET_GLOBAL -> registers[a] = operators.element(globals, frame.value(b));
             case Op.SET_GLOBAL -> operators.setElement(globals, frame.value(a), frame.value(b));
-            case Op.GET_ELEMENT -> registers[a] = operators.element(frame.value(b), frame.value(c));
             case Op.SET_ELEMENT -> operators.setElement(frame.value(a), frame.value(b), frame.value(c));
             case Op.GET_METHOD -> {
                 LuaValue object = frame.value(b);
@@ -69,13 +104,19 @@ final class Interpreter {
             case Op.NEW_FUNCTION ->
                 registers[a] = function(frame, frame.prototype.functions().get(b));
             case Op.CLOSE_UPVALUES -> frame.closeUpvalues(a);
-            case Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE, Op.MODULO, Op.POWER ->
-                registers[a] = operators.arithmetic(op, frame.value(b), frame.value(c));
+            case Op.POWER -> registers[a] = operators.arithmetic(op, frame.value(b), frame.value(c));
             case Op.EQUAL, Op.UNEQUAL, Op.LESS, Op.AT_MOST ->
                 registers[a] = LuaBoolean.of(compare(op, frame.value(b), frame.value(c)));
             case Op.NEGATE -> registers[a] = operators.negate(frame.value(b));
             case Op.NOT -> registers[a] = LuaBoolean.of(!frame.value(b).isTrue());
             case Op.LENGTH -> registers[a] = operators.length(frame.value(b));
+            case Op.GET_VARARGS -> getVarargs(frame, a, b);
+            case Op.GET_VARARGS_TABLE -> {
+                LuaTable table = new LuaTable(machine.meter());
+                fill(table, 0, frame.varargs);
+                table.set("n", LuaNumber.of(frame.varargs.length));
+                registers[a] = table;
+            }
             default -> registers[a] = operators.concatenate(frame.values(b, c, false));
         }
     }
@@ -109,28 +150,21 @@ final class Interpreter {
 
     // ------------------------------------------------------------------ jumps
 
-    private void jump(Running frame, int op, int at) {
-        int[] code = frame.code;
-        int target = code[at + 1];
-        boolean isTaken = switch (op) {
-            case Op.JUMP -> true;
-            case Op.JUMP_UNLESS -> !frame.value(code[at + 2]).isTrue();
-            case Op.JUMP_IF -> frame.value(code[at + 2]).isTrue();
-            default ->
-                !compare(op - Op.JUMP_UNLESS_EQUAL + Op.EQUAL, frame.value(code[at + 2]), frame.value(code[at + 3]));
-        };
-        if (isTaken && target <= at) {
+    /// Returns the address of the instruction to run after the one at `at`. A backward jump is a loop iteration,
+    /// and counts toward the next check for a timeout.
+    private int jumpUnless(boolean condition, int at, int target) {
+        if (condition) {
+            return at + Prototype.STRIDE;
+        }
+        if (target <= at) {
             machine.meter().step();
         }
-        frame.at = isTaken ? target : at + Prototype.STRIDE;
+        return target;
     }
 
     // ------------------------------------------------------------------ calls and loops
 
-    private void transfer(Running frame, int op, int at) {
-        int[] code = frame.code;
-        int a = code[at + 1];
-        int b = code[at + 2];
+    private void transfer(Running frame, int op, int a, int b) {
         switch (op) {
             case Op.CALL, Op.CALL_OPEN ->
                 machine.begin(frame.registers[a], values(frame, a + 1, b, op == Op.CALL_OPEN));
@@ -142,13 +176,9 @@ final class Interpreter {
                     machine.begin(frame.registers[a], arguments);
                 }
             }
-            case Op.RETURN, Op.RETURN_OPEN -> machine.finish(frame, values(frame, a, b, op == Op.RETURN_OPEN));
+            case Op.RETURN_OPEN -> machine.finish(frame, values(frame, a, b, true));
             case Op.CALL_ITERATOR -> machine.begin(frame.registers[a], frame.values(a + 1, 2, false));
-            default -> {
-                if (!loop(frame, op, a, b)) {
-                    frame.at = at + Prototype.STRIDE;
-                }
-            }
+            default -> throw new IllegalStateException("not a call or return: " + op);
         }
     }
 
@@ -162,64 +192,21 @@ final class Interpreter {
         return frame.values(from, count, withOpen);
     }
 
-    /// Executes a `for` loop or vararg instruction.
-    ///
-    /// @return whether the instruction jumped
-    private boolean loop(Running frame, int op, int a, int b) {
-        return switch (op) {
-            case Op.GET_VARARGS -> {
-                getVarargs(frame, a, b);
-                yield false;
-            }
-            case Op.GET_VARARGS_TABLE -> {
-                LuaTable table = new LuaTable(machine.meter());
-                fill(table, 0, frame.varargs);
-                table.set("n", LuaNumber.of(frame.varargs.length));
-                frame.registers[a] = table;
-                yield false;
-            }
-            case Op.BEGIN_FOR -> {
-                yield beginFor(frame, a, b);
-            }
-            case Op.NEXT_FOR -> {
-                machine.meter().step();
-                double next = number(frame, a) + number(frame, a + 2);
-                yield enterIteration(frame, a, next) && goTo(frame, b);
-            }
-            default -> {
-                LuaValue first = frame.registers[a + 3];
-                if (first.isNil()) {
-                    yield false;
-                }
-                machine.meter().step();
-                frame.registers[a + 2] = first;
-                yield goTo(frame, b);
-            }
-        };
-    }
-
-    private static boolean goTo(Running frame, int target) {
-        frame.at = target;
-        return true;
-    }
-
     private void getVarargs(Running frame, int target, int wanted) {
         LuaValue[] more = frame.varargs;
         if (wanted == Op.OPEN) {
             frame.open = more;
             return;
         }
-        int there = Math.min(wanted, more.length);
-        System.arraycopy(more, 0, frame.registers, target, there);
-        Arrays.fill(frame.registers, target + there, target + wanted, LuaNil.NIL);
+        frame.store(target, wanted, more, 0, more.length);
     }
 
     private static double number(Running frame, int register) {
         return ((LuaNumber) frame.registers[register]).value();
     }
 
-    /// @return whether the loop was skipped because it has no iterations
-    private boolean beginFor(Running frame, int a, int end) {
+    /// @return whether the loop has any iterations
+    private static boolean beginFor(Running frame, int a) {
         String[] names = {"initial value", "limit", "step"};
         for (int i = 0; i < names.length; i++) {
             LuaNumber number = Operators.number(frame.registers[a + i]);
@@ -228,14 +215,14 @@ final class Interpreter {
             }
             frame.registers[a + i] = number;
         }
-        return !enterIteration(frame, a, number(frame, a)) && goTo(frame, end);
+        return enterIteration(frame, a, number(frame, a));
     }
 
     /// Sets the loop variable to `value` and returns true, unless the value is past the limit.
     private static boolean enterIteration(Running frame, int a, double value) {
         double limit = number(frame, a + 1);
         if (number(frame, a + 2) > 0 ? value <= limit : limit <= value) {
-            LuaNumber number = LuaNumber.of(value);
+            LuaNumber number = new LuaNumber(value);
             frame.registers[a] = number;
             frame.registers[a + 3] = number;
             return true;

@@ -1,8 +1,10 @@
 package io.redisreplicaset.datanode.script.lua;
 
-public enum LuaBoolean implements LuaValue {
-    FALSE,
-    TRUE;
+public final class LuaBoolean extends LuaValue {
+    public static final LuaBoolean FALSE = new LuaBoolean();
+    public static final LuaBoolean TRUE = new LuaBoolean();
+
+    private LuaBoolean() {}
 
     public static LuaBoolean of(boolean value) {
         return value ? TRUE : FALSE;
@@ -11,10 +13,5 @@ public enum LuaBoolean implements LuaValue {
     @Override
     public String typeName() {
         return "boolean";
-    }
-
-    @Override
-    public boolean isTrue() {
-        return this == TRUE;
     }
 }

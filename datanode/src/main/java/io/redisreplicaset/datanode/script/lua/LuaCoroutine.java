@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.script.lua;
 import org.jspecify.annotations.Nullable;
 
 /// A Lua coroutine, with its own call stack.
-public final class LuaCoroutine implements LuaValue {
+public final class LuaCoroutine extends LuaValue {
     /// The top call frame, or null if the coroutine has not started or has finished.
     @Nullable
     Frame top;

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.script.lua;
 
 /// A callable value: a Lua closure or a native function.
-public sealed interface LuaFunction extends LuaValue permits Closure, NativeFunction {
+public abstract sealed class LuaFunction extends LuaValue permits Closure, NativeFunction {
     @Override
-    default String typeName() {
+    public final String typeName() {
         return "function";
     }
 }

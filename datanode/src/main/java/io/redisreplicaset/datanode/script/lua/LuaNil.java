@@ -1,16 +1,13 @@
 package io.redisreplicaset.datanode.script.lua;
 
 /// Lua's `nil`.
-public enum LuaNil implements LuaValue {
-    NIL;
+public final class LuaNil extends LuaValue {
+    public static final LuaNil NIL = new LuaNil();
+
+    private LuaNil() {}
 
     @Override
     public String typeName() {
         return "nil";
-    }
-
-    @Override
-    public boolean isTrue() {
-        return false;
     }
 }

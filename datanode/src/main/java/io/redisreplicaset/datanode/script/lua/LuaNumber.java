@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.script.lua;
 
 /// A Lua number. In Lua 5.1 every number is a double.
-public final class LuaNumber implements LuaValue {
+public final class LuaNumber extends LuaValue {
     private static final int MIN_CACHED = -1;
     private static final LuaNumber[] CACHE = new LuaNumber[1024];
 
@@ -13,7 +13,8 @@ public final class LuaNumber implements LuaValue {
 
     private final double value;
 
-    private LuaNumber(double value) {
+    /// Arithmetic uses this instead of [#of], because a short-lived allocation costs less than the cache lookup.
+    LuaNumber(double value) {
         this.value = value;
     }
 

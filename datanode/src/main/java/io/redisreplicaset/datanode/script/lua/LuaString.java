@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// An immutable Lua byte string.
-public final class LuaString implements LuaValue, Comparable<LuaString> {
+public final class LuaString extends LuaValue implements Comparable<LuaString> {
     public static final LuaString EMPTY = new LuaString(new byte[0]);
 
     /// The maximum number of bytes of a string that an error message includes.

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The layout matches Lua 5.1's: collision chains within one array, with free slots taken from its end. So `pairs` has
 /// the same order, and `#` gives the same result for an array with nil gaps. Clients can observe both.
-public final class LuaTable implements LuaValue {
+public final class LuaTable extends LuaValue {
     private static final LuaValue[] NOTHING = {};
     private static final int[] NO_LINKS = {};
     private static final int NONE = -1;
@@ -100,8 +100,21 @@ public final class LuaTable implements LuaValue {
         if (keys.length == 0) {
             return NONE;
         }
+        if (key instanceof LuaString text) {
+            return find(text);
+        }
         int slot = mainSlot(key);
         while (slot != NONE && !LuaValue.areEqual(keys[slot], key)) {
+            slot = links[slot];
+        }
+        return slot;
+    }
+
+    private int find(LuaString key) {
+        int hash = key.hashCode();
+        int slot = hash & (keys.length - 1);
+        while (slot != NONE
+                && !(keys[slot] instanceof LuaString other && other.hashCode() == hash && other.equals(key))) {
             slot = links[slot];
         }
         return slot;
@@ -310,7 +323,8 @@ public final class LuaTable implements LuaValue {
 
     /// Rehashes to fit one more key. The array part gets the largest power-of-two size that is more than half full.
     private void grow(LuaValue newKey) {
-        int[] counts = new int[LONGEST_ARRAY_BITS + 1];
+        // An index above twice the number of entries cannot be in the array part.
+        int[] counts = new int[Math.min(sizeClass(array.length + keys.length + 1) + 1, LONGEST_ARRAY_BITS) + 1];
         int total = 1;
         for (int i = 0; i < array.length; i++) {
             if (!array[i].isNil()) {
@@ -325,11 +339,11 @@ public final class LuaTable implements LuaValue {
             }
         }
         count(newKey, counts);
-        int candidates = Arrays.stream(counts).sum();
+
         int arrayLength = 0;
         int inArray = 0;
         int below = 0;
-        for (int bits = 0; bits < counts.length && (1L << bits) / 2 < candidates; bits++) {
+        for (int bits = 0; bits < counts.length; bits++) {
             below += counts[bits];
             if (counts[bits] > 0 && below > (1 << bits) / 2) {
                 arrayLength = 1 << bits;
@@ -342,7 +356,7 @@ public final class LuaTable implements LuaValue {
     private static void count(LuaValue key, int[] counts) {
         if (key instanceof LuaNumber number) {
             int index = (int) number.value();
-            if (index == number.value() && index > 0 && index <= 1 << LONGEST_ARRAY_BITS) {
+            if (index == number.value() && index > 0 && sizeClass(index) < counts.length) {
                 counts[sizeClass(index)]++;
             }
         }
@@ -368,7 +382,7 @@ public final class LuaTable implements LuaValue {
         LuaValue[] oldArray = array;
         LuaValue[] oldKeys = keys;
         LuaValue[] oldValues = values;
-        array = Arrays.copyOf(array, arrayLength);
+        array = arrayLength == array.length ? array : Arrays.copyOf(array, arrayLength);
         if (arrayLength > oldArray.length) {
             Arrays.fill(array, oldArray.length, arrayLength, LuaNil.NIL);
         }
@@ -389,9 +403,11 @@ public final class LuaTable implements LuaValue {
         keys = slots == 0 ? NOTHING : new LuaValue[slots];
         values = slots == 0 ? NOTHING : new LuaValue[slots];
         links = slots == 0 ? NO_LINKS : new int[slots];
-        Arrays.fill(keys, LuaNil.NIL);
-        Arrays.fill(values, LuaNil.NIL);
-        Arrays.fill(links, NONE);
+        for (int i = 0; i < slots; i++) {
+            keys[i] = LuaNil.NIL;
+            values[i] = LuaNil.NIL;
+            links[i] = NONE;
+        }
         freeEnd = slots;
     }
 }

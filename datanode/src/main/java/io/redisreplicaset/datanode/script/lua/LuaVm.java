@@ -165,7 +165,7 @@ public final class LuaVm {
     void begin(LuaValue function, LuaValue[] arguments) {
         meter.step();
         switch (function) {
-            case Closure closure -> enter(closure, arguments);
+            case Closure closure -> enter(closure, arguments, 0, arguments.length);
             case NativeFunction known when known.intrinsic == null -> deliver(runNative(known, arguments));
             case NativeFunction known -> {
                 nest();
@@ -185,22 +185,23 @@ public final class LuaVm {
         }
     }
 
-    private void enter(Closure closure, LuaValue[] arguments) {
+    /// Calls a Lua function with the `count` values of `source` that start at `from`.
+    void enter(Closure closure, LuaValue[] source, int from, int count) {
+        meter.step();
         Frame below = running.top;
         if (below != null && below.depth >= MAX_CALLS) {
             throw new LuaError("stack overflow");
         }
-        int references = closure.prototype.registers() + arguments.length;
+        int references = closure.prototype.registers() + count;
         meter.charge(FRAME_BYTES + (long) references * REFERENCE_BYTES);
-        running.top = new Running(below, closure, arguments);
+        running.top = new Running(below, closure, source, from, count);
     }
 
     /// Performs a tail call: replaces the running function's frame with the callee's.
     void replace(Running frame, Closure closure, LuaValue[] arguments) {
-        meter.step();
         frame.closeUpvalues(0);
         running.top = frame.below;
-        enter(closure, arguments);
+        enter(closure, arguments, 0, arguments.length);
     }
 
     private LuaValue[] runNative(NativeFunction function, LuaValue[] arguments) {
@@ -222,13 +223,24 @@ public final class LuaVm {
         deliver(results);
     }
 
+    /// Returns the `count` registers that start at `from`. A Lua caller gets them without a temporary array.
+    void finish(Running frame, int from, int count) {
+        if (frame.below instanceof Running caller) {
+            frame.closeUpvalues(0);
+            running.top = caller;
+            caller.receive(frame.registers, from, count);
+        } else {
+            finish(frame, frame.values(from, count, false));
+        }
+    }
+
     /// Passes results to the calling frame, or to the resumer if the coroutine has finished.
     private void deliver(LuaValue[] results) {
         LuaValue[] passed = results;
         while (true) {
             switch (running.top) {
                 case Running frame -> {
-                    frame.receive(passed);
+                    frame.receive(passed, 0, passed.length);
                     return;
                 }
                 case Guard guard -> {

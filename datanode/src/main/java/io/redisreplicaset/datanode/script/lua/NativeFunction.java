@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.script.lua;
 import org.jspecify.annotations.Nullable;
 
 /// A Lua function implemented in Java.
-public final class NativeFunction implements LuaFunction {
+public final class NativeFunction extends LuaFunction {
     /// The Java implementation of the function.
     @FunctionalInterface
     public interface Body {

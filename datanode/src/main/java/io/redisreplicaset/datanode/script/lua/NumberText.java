@@ -57,6 +57,10 @@ public final class NumberText {
             return nonFinite;
         }
         int digits = Math.max(1, precision);
+        String plain = keepsZeros ? null : ShortDecimal.format(number, digits);
+        if (plain != null) {
+            return plain;
+        }
         String sign = isNegative(number) ? "-" : "";
         BigDecimal exact = new BigDecimal(Math.abs(number));
         BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
@@ -124,6 +128,10 @@ public final class NumberText {
     public static @Nullable LuaNumber parse(LuaString text) {
         if (text.length() > MAX_TEXT_BYTES) {
             return null;
+        }
+        LuaNumber plain = ShortDecimal.parse(text.bytes(), 0, text.length());
+        if (plain != null) {
+            return plain;
         }
         String word = text.beforeNul();
         int from = 0;

@@ -132,8 +132,12 @@ final class Operators {
 
     LuaValue arithmetic(int op, LuaValue left, LuaValue right) {
         if (left instanceof LuaNumber one && right instanceof LuaNumber other) {
-            return LuaNumber.of(calculate(op, one.value(), other.value()));
+            return new LuaNumber(calculate(op, one.value(), other.value()));
         }
+        return arithmeticOfOtherTypes(op, left, right);
+    }
+
+    private LuaValue arithmeticOfOtherTypes(int op, LuaValue left, LuaValue right) {
         LuaNumber one = number(left);
         LuaNumber other = number(right);
         if (one != null && other != null) {
@@ -246,13 +250,13 @@ final class Operators {
         int last = parts.length - 1;
         LuaValue joined = parts[last];
         while (last > 0) {
-            if (Call.text(joined) == null || Call.text(parts[last - 1]) == null) {
+            if (!isText(joined) || !isText(parts[last - 1])) {
                 joined = concatenate(parts[last - 1], joined, last);
                 last--;
                 continue;
             }
             int first = last - 1;
-            while (first > 0 && Call.text(parts[first - 1]) != null) {
+            while (first > 0 && isText(parts[first - 1])) {
                 first--;
             }
             parts[last] = joined;
@@ -270,9 +274,13 @@ final class Operators {
         if (!handler.isNil()) {
             return first(handler, left, right);
         }
-        throw Call.text(left) == null
+        throw !isText(left)
                 ? wrongType(left, rightOperand - 1, "concatenate")
                 : wrongType(right, rightOperand, "concatenate");
+    }
+
+    private static boolean isText(LuaValue value) {
+        return value instanceof LuaString || value instanceof LuaNumber;
     }
 
     private LuaString join(LuaValue[] parts, int first, int last) {

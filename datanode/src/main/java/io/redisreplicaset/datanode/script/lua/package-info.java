@@ -23,6 +23,7 @@
 /// | `Operators` | slow paths of operators and indexing: string coercion and metatables |
 /// | [Meter], [LuaError] | work and memory accounting, and the kill hook; an error that a script can catch |
 /// | [NumberText], [LuaBuffer] | number formatting and parsing; a growable string buffer |
+/// | [ShortDecimal] | fast parsing and formatting of the most common numbers |
 @NullMarked
 package io.redisreplicaset.datanode.script.lua;
 

@@ -1,0 +1,54 @@
+package io.redisreplicaset.datanode.script.lua;
+
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/// Fast conversion of numbers such as `42` or `-19.95`, which have no exponent and at most 15 digits.
+///
+/// Their digits form an integer that a double holds exactly, as it does the power of ten that scales them. So a
+/// single division gives the correctly rounded value, and no two such numbers have the same value.
+public final class ShortDecimal {
+    private static final int MAX_DIGITS = 15;
+    private static final double[] POWERS_OF_TEN = {
+        1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
+    };
+
+    /// C's `%g` prints smaller numbers with an exponent.
+    private static final double MIN_PLAIN = 1e-4;
+
+    private ShortDecimal() {}
+
+    /// Parses the bytes in `[from, to)`. Returns null if they are anything but a short decimal.
+    public static @Nullable LuaNumber parse(byte[] text, int from, int to) {
+        boolean isNegative = from < to && text[from] == '-';
+        long unscaled = 0;
+        int digits = 0;
+        int point = -1;
+        for (int at = isNegative ? from + 1 : from; at < to; at++) {
+            if (text[at] >= '0' && text[at] <= '9' && digits < MAX_DIGITS) {
+                unscaled = unscaled * 10 + text[at] - '0';
+                digits++;
+            } else if (text[at] == '.' && point < 0) {
+                point = digits;
+            } else {
+                return null;
+            }
+        }
+        double value = unscaled / POWERS_OF_TEN[point < 0 ? 0 : digits - point];
+        return digits == 0 ? null : LuaNumber.of(isNegative ? -value : value);
+    }
+
+    /// Formats like C's `%g`. Returns null unless the number is a non-zero short decimal within that precision.
+    static @Nullable String format(double number, int precision) {
+        if (precision > MAX_DIGITS || Math.abs(number) < MIN_PLAIN) {
+            return null;
+        }
+        for (int scale = 0; scale <= MAX_DIGITS; scale++) {
+            double unscaled = Math.rint(number * POWERS_OF_TEN[scale]);
+            if (Math.abs(unscaled) < POWERS_OF_TEN[precision] && unscaled / POWERS_OF_TEN[scale] == number) {
+                return BigDecimal.valueOf((long) unscaled, scale).toPlainString();
+            }
+        }
+        return null;
+    }
+}
