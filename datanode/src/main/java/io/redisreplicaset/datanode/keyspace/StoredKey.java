@@ -5,6 +5,8 @@ import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.Encoding;
 import io.redisreplicaset.datanode.value.HashValue;
+import io.redisreplicaset.datanode.value.ListNodeIterator;
+import io.redisreplicaset.datanode.value.StoredBytes;
 import io.redisreplicaset.datanode.value.StreamReader;
 
 /// A view of a key, its TTL and its value in off-heap memory, either live or in a snapshot.
@@ -163,6 +165,11 @@ public final class StoredKey {
     /// Returns an iterator over the collection's elements.
     public ElementIterator elements() {
         return ElementIterator.of(data, encoding(), root());
+    }
+
+    /// The listpacks of a key that holds a large list.
+    public Iterable<StoredBytes> listNodes() {
+        return () -> new ListNodeIterator(data, root());
     }
 
     /// The value of a key that holds a stream.

@@ -94,6 +94,12 @@ public final class LinearHashTable {
         return hashing.hash(key, offset, length);
     }
 
+    /// Returns the hash of an entry's key.
+    public int hashOf(int record) {
+        long at = memory.at(record);
+        return hashing.hash(memory, layout.keyAt(memory, at), layout.keyLength(memory, at));
+    }
+
     /// Returns the slot address of the key's record, or 0 if the key is absent.
     public long find(int hash, byte[] key, int offset, int length) {
         return BucketChain.find(memory, layout, bucketOf(hash), tag(hash), key, offset, length);
@@ -213,8 +219,7 @@ public final class LinearHashTable {
         BucketChain.clear(memory, target);
         memory.prefetch(moving, 0, count);
         for (int i = 0; i < count; i++) {
-            long record = memory.at(moving[i]);
-            int hash = hashing.hash(memory, layout.keyAt(memory, record), layout.keyLength(memory, record));
+            int hash = hashOf(moving[i]);
             BucketChain.add(memory, (hash & half) == 0 ? source : target, tag(hash), moving[i]);
         }
     }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.LinearHashTable;
+import io.redisreplicaset.datanode.structure.TableIterator;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -18,6 +19,30 @@ final class ElementTable {
 
     static ElementTable create(ValueParts parts) {
         return new ElementTable(parts, LinearHashTable.create(parts.memory()));
+    }
+
+    /// Creates a table that holds this many elements without rehashing.
+    static ElementTable create(ValueParts parts, long elements) {
+        ElementTable created = create(parts);
+        boolean _ = created.table.reserve(elements, Integer.MAX_VALUE);
+        return created;
+    }
+
+    /// Copies the table and its elements, without their TTLs.
+    ElementTable copy(ValueParts parts) {
+        ElementTable copy = create(parts, size());
+        TableIterator records = new TableIterator(memory, root());
+        for (int record = records.next(); record != 0; record = records.next()) {
+            copy.addCopyOf(record);
+        }
+        return copy;
+    }
+
+    /// Adds a copy of another table's element, without its TTL, and returns the copy's off-heap reference.
+    int addCopyOf(int record) {
+        int copy = ElementRecord.copy(memory, record, HashValue.NO_TTL);
+        table.add(table.hashOf(copy), copy);
+        return copy;
     }
 
     int root() {
@@ -73,17 +98,13 @@ final class ElementTable {
 
     /// Replaces an element's record and frees the old one.
     void replace(int present, int record) {
-        long at = memory.at(present);
-        byte[] element = ElementRecord.element(memory, at);
-        table.replace(table.slotOf(table.hash(element, 0, element.length), present), record);
+        table.replace(table.slotOf(table.hashOf(present), present), record);
         memory.free(present);
     }
 
     /// Removes an element from the hash table, but leaves it to the caller to free the element's memory.
     void detach(int record) {
-        long at = memory.at(record);
-        byte[] element = ElementRecord.element(memory, at);
-        int hash = table.hash(element, 0, element.length);
+        int hash = table.hashOf(record);
         table.remove(hash, table.slotOf(hash, record));
     }
 

@@ -315,6 +315,9 @@ public final class HashValue extends CollectionValue {
                     : listpack().copy().reference();
             return new HashValue(parts, encoding(), root, Holder.DETACHED);
         }
+        if (!hasTtls()) {
+            return new HashValue(parts, Encoding.HASH, table().copy(parts).root(), Holder.DETACHED);
+        }
         HashValue copy =
                 new HashValue(parts, Encoding.HASH, ElementTable.create(parts).root(), Holder.DETACHED);
         ElementIterator iterator = elements();

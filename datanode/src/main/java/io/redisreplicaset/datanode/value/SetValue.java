@@ -194,11 +194,7 @@ public final class SetValue extends CollectionValue {
         int root = switch (encoding()) {
             case NUMBER_SET -> numbers().copy().reference();
             case SHORT_SET -> listpack().copy().reference();
-            default -> {
-                ElementTable copy = ElementTable.create(parts);
-                forEach(member -> copy.add(member, 0, member.length, 0));
-                yield copy.root();
-            }
+            default -> table().copy(parts).root();
         };
         return new SetValue(parts, encoding(), root, Holder.DETACHED);
     }

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.structure.Listpack;
 import io.redisreplicaset.datanode.structure.ListpackBatch;
 import io.redisreplicaset.datanode.structure.SeekPredicate;
 import io.redisreplicaset.datanode.structure.TreeCursor;
+import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
 public final class SortedSetValue extends CollectionValue {
     private static final int TREE = 4;
     private static final int ROOT_SIZE = 8;
+    private static final SeekPredicate AT_END = (_, _) -> true;
 
     /// Defragmentation processes the sorted set's hash table first, then its tree. This offset is added to the
     /// cursor while it is in the tree.
@@ -168,12 +170,17 @@ public final class SortedSetValue extends CollectionValue {
         return Arrays.compareUnsigned(other, 0, other.length, member, offset, offset + length) > 0;
     }
 
+    private int createRoot(int table, int tree) {
+        int root = memory.allocate(ROOT_SIZE);
+        memory.putInt(memory.at(root), table);
+        memory.putInt(memory.at(root) + TREE, tree);
+        return root;
+    }
+
     private void convertToTable() {
         Listpack listpack = listpack();
-        int root = memory.allocate(ROOT_SIZE);
-        memory.putInt(memory.at(root), ElementTable.create(parts).root());
-        memory.putInt(memory.at(root) + TREE, CountedBTree.create(memory, false));
-        updateRoot(Encoding.SORTED_SET, root);
+        updateRoot(
+                Encoding.SORTED_SET, createRoot(ElementTable.create(parts).root(), CountedBTree.create(memory, false)));
         ElementTable table = table();
         CountedBTree tree = tree();
         for (int at = listpack.first(); at != 0; ) {
@@ -350,10 +357,13 @@ public final class SortedSetValue extends CollectionValue {
             return new SortedSetValue(
                     parts, Encoding.SHORT_SORTED_SET, listpack().copy().reference(), Holder.DETACHED);
         }
-        SortedSetValue copy = create(parts);
-        copy.convertToTable();
-        forEach(0, size(), copy::put);
-        return copy;
+        ElementTable table = ElementTable.create(parts, size());
+        CountedBTree tree = new CountedBTree(memory, CountedBTree.create(memory, false));
+        TreeIterator members = CountedBTree.iterator(memory, treeOf(memory, root()));
+        while (members.next()) {
+            tree.add(AT_END, members.number(), table.addCopyOf(members.record()), 1);
+        }
+        return new SortedSetValue(parts, Encoding.SORTED_SET, createRoot(table.root(), tree.root()), Holder.DETACHED);
     }
 
     @Override

@@ -20,6 +20,7 @@
 /// | `OptionalTree`, `RecordIterator`, `NamedRecordLayout` | lazily allocated trees; their iterator; named records |
 /// | `ExpiringFields`, `RandomFieldSampler` | hashes with field TTLs; random sampling of unexpired fields |
 /// | `Intset`, `PackedScore` | the intset encoding; a score in a listpack |
+/// | [ListNodeIterator] | reads a large list one listpack at a time |
 ///
 /// These objects are lightweight views of off-heap bytes, built on those of `structure`. A caller that empties a value
 /// must delete its key; only streams may be empty.

@@ -34,6 +34,7 @@ final class Lzf {
     private static final int SKIP_TRIGGER_BYTES = 64;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /// A hash table of where each 4-byte sequence was last seen. Positions keep counting up from one string to the
     /// next, so old entries are recognizable and the table need not be cleared.
@@ -105,6 +106,12 @@ final class Lzf {
     private static int matchLength(byte[] source, int candidate, int at, int end) {
         int max = Math.min(MAX_COPY_BYTES, end - at);
         int matched = MIN_COPY_BYTES;
+        for (; matched + Long.BYTES <= max; matched += Long.BYTES) {
+            long difference = (long) LONG.get(source, candidate + matched) ^ (long) LONG.get(source, at + matched);
+            if (difference != 0) {
+                return matched + Long.numberOfTrailingZeros(difference) / Byte.SIZE;
+            }
+        }
         while (matched < max && source[candidate + matched] == source[at + matched]) {
             matched++;
         }

@@ -1,6 +1,10 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
+import io.redisreplicaset.datanode.value.StoredBytes;
+import java.util.Iterator;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /// The quicklist encoding of lists, which Redis writes since 3.2.
 final class QuicklistFormat {
@@ -10,7 +14,42 @@ final class QuicklistFormat {
 
     private static final long PACKED = 2;
 
+    /// The largest listpack that `list-max-listpack-size` allows, unless it holds a single element.
+    private static final int MAX_NODE_BYTES = 64 * 1024;
+
     private QuicklistFormat() {}
+
+    /// Whether a list may be written as a quicklist. A huge element must be written by itself, because with its
+    /// listpack's header it could exceed the reader's limit for strings.
+    static boolean canWrite(Iterable<StoredBytes> listpacks) {
+        return StreamSupport.stream(listpacks.spliterator(), false).allMatch(node -> node.length() <= MAX_NODE_BYTES);
+    }
+
+    /// Writes a list's listpacks as they are in memory, which is several times faster than writing each element.
+    ///
+    /// @return the unwritten remainder, or null if the value is complete
+    static @Nullable ValueContinuation write(Iterable<StoredBytes> listpacks, RdbOutput out) {
+        out.length(StreamSupport.stream(listpacks.spliterator(), false).count());
+        return new Rest(listpacks.iterator()).begin(out);
+    }
+
+    private static final class Rest extends CollectionContinuation {
+        private final Iterator<StoredBytes> listpacks;
+
+        Rest(Iterator<StoredBytes> listpacks) {
+            this.listpacks = listpacks;
+        }
+
+        @Override
+        boolean writeNext(RdbOutput out) {
+            if (!listpacks.hasNext()) {
+                return false;
+            }
+            out.length(PACKED);
+            string(listpacks.next(), out);
+            return true;
+        }
+    }
 
     static final class Decoder extends ValueDecoder {
         private final RdbVisitor visitor;

@@ -13,7 +13,8 @@ final class ValueFormats {
     static RdbType typeOf(StoredKey key) {
         return switch (key.encoding()) {
             case INT, EMBSTR, RAW -> RdbType.STRING;
-            case SHORT_LIST, LIST -> RdbType.LIST;
+            case SHORT_LIST -> RdbType.LIST;
+            case LIST -> QuicklistFormat.canWrite(key.listNodes()) ? RdbType.LIST_QUICKLIST_2 : RdbType.LIST;
             case NUMBER_SET, SHORT_SET, SET -> RdbType.SET;
             case SHORT_SORTED_SET, SORTED_SET -> RdbType.ZSET_2;
             case SHORT_HASH, HASH -> RdbType.HASH;
@@ -30,7 +31,11 @@ final class ValueFormats {
             case INT, EMBSTR, RAW -> StringFormat.write(key.string(), out);
             case STREAM -> StreamFormat.write(key.stream(), out);
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> ExpiringHashFormat.write(key, out);
-            case SHORT_LIST, LIST, NUMBER_SET, SHORT_SET, SET, SHORT_SORTED_SET, SORTED_SET, SHORT_HASH, HASH ->
+            case LIST ->
+                typeOf(key) == RdbType.LIST
+                        ? ElementsFormat.write(key.elements(), RdbType.LIST, out)
+                        : QuicklistFormat.write(key.listNodes(), out);
+            case SHORT_LIST, NUMBER_SET, SHORT_SET, SET, SHORT_SORTED_SET, SORTED_SET, SHORT_HASH, HASH ->
                 ElementsFormat.write(key.elements(), typeOf(key), out);
         };
     }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests DUMP and RESTORE on one node. The recorded transcripts cover compatibility with redis-server.
@@ -81,6 +82,20 @@ final class DumpCommandsTest {
 
         assertThat(restore("copy", dump("k"))).isEqualTo("+OK");
 
+        assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
+    }
+
+    /// RDB type 18 is a quicklist, and type 1 a plain list.
+    @ParameterizedTest
+    @CsvSource({"0, 18", "60000, 18", "70000, 1"})
+    void a_large_list_is_dumped_as_listpacks_unless_an_element_is_huge(int elementBytes, byte type) {
+        client.send("LPUSH k " + many(20_000));
+        assertThat(client.send("LSET", "k", "777", "x".repeat(elementBytes))).isEqualTo("+OK");
+
+        byte[] payload = dump("k");
+
+        assertThat(payload[0]).isEqualTo(type);
+        assertThat(restore("copy", payload)).isEqualTo("+OK");
         assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
     }
 
