@@ -111,7 +111,7 @@ clients: build ## Test the node with redis-py, ioredis and go-redis, and verify 
 	@config/clients/frameworks/run
 
 .PHONY: bench
-bench: build ## Measure the node against redis-server in the same run, about ten minutes (ARGS=--help: options).
+bench: build ## Measure the node against Valkey 9.1 and Redis 8.8 in the same run, about 20 minutes (ARGS=--help: options).
 	@config/bench/throughput $(ARGS)
 
 .PHONY: bench-parts

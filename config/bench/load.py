@@ -84,8 +84,14 @@ class Comparison(typing.NamedTuple):
 
 def compare(ours, theirs, rounds, *load):
     """Alternating pairs: who comes first changes each time, since what comes second finds another machine."""
-    found = Comparison([], [])
+    return compare_with_fastest(ours, [theirs], rounds, *load)
+
+
+def compare_with_fastest(ours, peers, rounds, *load):
+    """Runs all servers in alternating order, and compares with the peer that has the highest median rate."""
+    runs = {server: [] for server in (ours, *peers)}
     for number in range(rounds):
-        for server in (ours, theirs) if number % 2 == 0 else (theirs, ours):
-            (found.ours if server is ours else found.theirs).append(benchmark(server, *load))
-    return found
+        for server in runs if number % 2 == 0 else reversed(runs):
+            runs[server].append(benchmark(server, *load))
+    fastest = max(peers, key=lambda peer: statistics.median(run.rate for run in runs[peer]))
+    return Comparison(runs[ours], runs[fastest])

@@ -5,8 +5,9 @@ import os
 
 from rows import LISTS, MOST_BYTES, STREAMS
 
-HEADING = (f"{'requests a second':54} {'node':>9} {'redis-server':>12} {'ratio':>6}   {'[of each pair]':16}"
-           f" {'processor, µs':>14} {'p50, ms':>14} {'p99':>14} {'p99.9':>14} {'longest':>14} {'p99, ratio':>14}")
+HEADING = (f"{'requests a second':54} {'node':>9} {'fastest peer':>12} {'ratio':>6}   {'[of each pair]':16}"
+           f" {'processor, µs':>14} {'p50, ms':>14} {'p99':>14} {'p99.9':>14} {'longest':>14} {'p99, ratio':>14}"
+           f" {'per CPU, ratio':>14}")
 OF_BOTH = ("work", "p50", "p99", "p999", "longest")
 
 
@@ -27,7 +28,7 @@ def cells(found):
     ratios = found.ratios()
     return [f"{ours:,.0f}", f"{theirs:,.0f}", f"{found.ratio():.2f}", f"{ratios[0]:.2f} to {ratios[-1]:.2f}",
             *(" / ".join(f"{value:.2f}" for value in found.both(figure)) for figure in OF_BOTH),
-            f"{found.ratio('p99'):.2f}"]
+            f"{found.ratio('p99'):.2f}", f"{1 / found.ratio('work'):.2f}"]
 
 
 def line(point, found):
@@ -38,16 +39,16 @@ def line(point, found):
 
 def table(measured, about):
     """@param about what was measured of the processes themselves"""
-    rows = [["requests a second", "node", "redis-server", "ratio", "of each pair",
-             "processor, µs", "p50, ms", "p99", "p99.9", "longest", "p99, ratio"],
-            ["---"] * 11, *([title(point), *cells(found)] for point, found in measured)]
+    rows = [["requests a second", "node", "fastest peer", "ratio", "of each pair",
+             "processor, µs", "p50, ms", "p99", "p99.9", "longest", "p99, ratio", "requests per CPU second, ratio"],
+            ["---"] * 12, *([title(point), *cells(found)] for point, found in measured)]
     text = (f"{datetime.date.today()}, {os.cpu_count()} processors. 50 clients and values of 64 bytes where nothing"
             f" else is said. Keys are drawn from a million; streams from {STREAMS:,}, the lists of LRANGE from {LISTS:,}, and"
-            f" large values from as many as fill {MOST_BYTES >> 20} MiB. Right of the ratios stand figures of the node / of redis-server: what a request takes of a"
+            f" large values from as many as fill {MOST_BYTES >> 20} MiB. Right of the ratios stand figures of the node / of the fastest peer: what a request takes of a"
             " processor, which a busy machine changes least, and how long clients wait.\n\n")
     text += "".join("| " + " | ".join(row) + " |\n" for row in rows)
     if about:
-        text += "\n| the process | node | redis-server |\n| --- | --- | --- |\n"
+        text += "\n| the process | node | best peer |\n| --- | --- | --- |\n"
         text += "".join(f"| {name} | {ours:,.0f} | {theirs:,.0f} |\n" for name, ours, theirs in about)
     return text
 
@@ -75,16 +76,16 @@ STYLE = """
 
 
 def picture(measured):
-    """A bar for each row: how many times as much as redis-server. The picture has a ground of its own, since nobody
+    """A bar for each row: how many times as much as the fastest peer. The picture has a ground of its own, since nobody
     knows on which one it will stand."""
     longest = max(1.5, *(found.ratios()[-1] for _, found in measured))
     scale = (WIDTH - LEFT - 60) / longest
     height = TOP + LINE * len(measured) + 12
     parts = [f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" role="img" aria-labelledby="t">',
-             '  <title id="t">Requests a second of the data node, as a ratio of redis-server</title>',
+             '  <title id="t">Requests a second of the data node, as a ratio of the fastest peer</title>',
              f"  <style>{STYLE}  </style>",
              f'  <rect class="page" x="0.5" y="0.5" width="{WIDTH - 1}" height="{height - 1}" rx="6"/>',
-             '  <text x="16" y="22">Requests a second, redis-server = 1</text>',
+             '  <text x="16" y="22">Requests a second, the fastest peer = 1</text>',
              '  <text class="quiet" x="16" y="39">the bar is the median of alternating pairs of runs, the line goes'
              " from the worst pair to the best</text>"]
     before = None
