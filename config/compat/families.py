@@ -231,8 +231,9 @@ class Commands:
             words("XPENDING", k, group, self.edge(), self.edge(), self.count()),
             words("XPENDING", k, group, "-", "+", 1000, consumer), words("XCLAIM", k, group, consumer, 0, *ids, *claim),
             words("XAUTOCLAIM", k, group, consumer, 0, self.edge(), *count, *self.pick([], ["JUSTID"])),
-            words("XSETID", k, near), words("COPY", k, o, "REPLACE"),
-            words("XSETID", k, self.stream_time, *self.pick(["ENTRIESADDED", 9999], ["MAXDELETEDID", near])))
+            words("XSETID", k, b"%d-9" % self.stream_time), words("COPY", k, o, "REPLACE"),
+            words("XSETID", k, b"%d-9" % self.stream_time,
+                  *self.pick(["ENTRIESADDED", 9999], ["MAXDELETEDID", near])))
 
     def sort(self):
         """Not BY anything with ALPHA, where equal weights leave the order open, and no set without an order."""

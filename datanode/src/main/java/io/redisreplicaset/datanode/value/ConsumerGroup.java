@@ -44,14 +44,22 @@ public final class ConsumerGroup extends GroupReader {
     public ConsumerReader addConsumer(byte[] name, long nowMillis) {
         int added = ConsumerReader.NAMED.make(memory, name);
         memory.putLong(memory.at(added), nowMillis);
+        memory.putLong(memory.at(added) + ConsumerReader.ACTIVE, ConsumerReader.NEVER_ACTIVE);
         consumers.add(ConsumerReader.NAMED.seekTo(memory, name), 0, added);
         return new ConsumerReader(memory, added);
     }
 
     public void seen(ConsumerReader consumer, long nowMillis) {
-        long at = memory.at(consumer.record);
+        setTime(memory.at(consumer.record), nowMillis);
+    }
+
+    public void active(ConsumerReader consumer, long nowMillis) {
+        setTime(memory.at(consumer.record) + ConsumerReader.ACTIVE, nowMillis);
+    }
+
+    private void setTime(long at, long millis) {
         memory.willWrite(at, Long.BYTES);
-        memory.putLong(at, nowMillis);
+        memory.putLong(at, millis);
     }
 
     /// Removes a consumer and its pending entries.
@@ -148,6 +156,7 @@ public final class ConsumerGroup extends GroupReader {
         delivered(other.lastId(), other.read());
         other.consumers().forEachRemaining(consumer -> {
             ConsumerReader copy = addConsumer(consumer.name(), consumer.seenMillis());
+            active(copy, consumer.activeMillis());
             consumer.pending()
                     .forEachRemaining(entry -> assign(entry.id(), copy, entry.deliveredMillis(), entry.deliveries()));
         });

@@ -6,10 +6,13 @@ import java.util.Iterator;
 /// A read-only view of a stream consumer, in live or snapshot data. The group must not change meanwhile.
 ///
 /// ```
-///     record:  long seen time | int tree of its pending entries | name (see `NamedRecordLayout`)
+///     record:  long seen time | long active time | int tree of its pending entries | name (see `NamedRecordLayout`)
 /// ```
 public final class ConsumerReader {
-    static final int PENDING = Long.BYTES;
+    public static final long NEVER_ACTIVE = -1;
+
+    static final int ACTIVE = Long.BYTES;
+    static final int PENDING = ACTIVE + Long.BYTES;
     static final NamedRecordLayout NAMED = new NamedRecordLayout(PENDING + Integer.BYTES);
 
     private final DataReader data;
@@ -32,6 +35,11 @@ public final class ConsumerReader {
     /// The Unix time of the consumer's last request, in milliseconds.
     public long seenMillis() {
         return data.getLong(data.at(record));
+    }
+
+    /// The Unix time in milliseconds when the consumer last got or claimed an entry, or [#NEVER_ACTIVE].
+    public long activeMillis() {
+        return data.getLong(data.at(record) + ACTIVE);
     }
 
     private int tree() {

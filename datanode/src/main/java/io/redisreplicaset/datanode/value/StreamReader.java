@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import java.util.Iterator;
+import java.util.OptionalLong;
 
 /// A read-only view of a stream in live or snapshot data, for RDB output, digests and queries. The stream must not
 /// change meanwhile.
@@ -77,12 +78,30 @@ public class StreamReader {
 
     /// Whether XDEL has deleted an entry at or after `id`. If so, the number of entries after `id` cannot be
     /// computed from the stream's counters.
-    public boolean hasTombstonesFrom(StreamId id) {
+    boolean hasTombstonesFrom(StreamId id) {
         StreamId tombstone = highestDeletedId();
         return length() > 0
                 && !tombstone.equals(StreamId.FIRST)
                 && !tombstone.isBefore(firstId())
                 && !id.isAfter(tombstone);
+    }
+
+    /// The number of entries that the group has yet to read, or empty if that cannot be determined. It is negative
+    /// if a client set ENTRIESREAD too high.
+    public OptionalLong lag(GroupReader group) {
+        if (length() == 0
+                || (group.lastId().isBefore(firstId()) && highestDeletedId().isBefore(firstId()))) {
+            return OptionalLong.of(length());
+        }
+        long read = hasValidCount(group) ? group.read() : addedUpTo(group.lastId());
+        return read == GroupReader.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(added() - read);
+    }
+
+    /// Whether the group's entries-read is known, and no entry that it has yet to read can have been removed.
+    public boolean hasValidCount(GroupReader group) {
+        return group.read() != GroupReader.UNKNOWN
+                && !group.lastId().isBefore(firstId())
+                && !hasTombstonesFrom(group.lastId());
     }
 
     /// The number of entries ever added up to `id`; [GroupReader#UNKNOWN] if it cannot be determined.

@@ -96,7 +96,10 @@ public final class StreamRestorer {
             return false;
         }
         memory.reserveForElement(name.length);
-        consumer = here.addConsumer(name, seenMillis);
+        ConsumerReader added = here.addConsumer(name, seenMillis);
+        // The RDB version that this server writes has no active time. Redis loads such files in the same way.
+        here.active(added, seenMillis);
+        consumer = added;
         return true;
     }
 

@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
 import io.redisreplicaset.datanode.value.ConsumerReader;
-import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.PendingEntry;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamReader;
@@ -75,8 +74,7 @@ final class ConsumerGroupChanges {
         return added;
     }
 
-    /// Returns the consumer that XCLAIM or XAUTOCLAIM assigns entries to. The lookup creates the consumer or
-    /// updates its `seen-time`, so it is delayed until an entry is actually claimed.
+    /// Returns the consumer that XCLAIM or XAUTOCLAIM assigns entries to. It is created if necessary.
     private ConsumerReader claimant() {
         ConsumerReader known = claimant;
         if (known == null) {
@@ -97,8 +95,22 @@ final class ConsumerGroupChanges {
             EntryReply.entry(in.reply(), stream, id);
         }
         in.reply().reserve(trailerBytes);
-        propagateClaim(group.assign(id, claimant(), deliveredMillis, deliveries));
+        assign(id, claimant(), deliveredMillis, deliveries);
         in.changed();
+    }
+
+    /// Makes an entry pending for the consumer, and updates the consumer's `active-time`.
+    void assign(StreamId id, ConsumerReader consumer, long deliveredMillis, long deliveries) {
+        propagateClaim(group.assign(id, consumer, deliveredMillis, deliveries));
+        group.active(consumer, in.nowMillis());
+    }
+
+    /// Records a read or claim that may have found nothing: it still creates the consumer or updates its
+    /// `seen-time`. If memory is full, the consumer is created by its first delivery instead.
+    void attempted(byte[] name) {
+        if (group.consumer(name) != null || group.reservePending(0)) {
+            consumer(name, true);
+        }
     }
 
     /// Drops a pending entry whose stream entry has been deleted.
@@ -115,7 +127,7 @@ final class ConsumerGroupChanges {
         }
         StreamReader reader = stream.reader();
         long read = group.read();
-        if (read != GroupReader.UNKNOWN && !reader.hasTombstonesFrom(id)) {
+        if (reader.hasValidCount(group)) {
             // Replicas refuse a negative counter, so it must not overflow.
             read = read == Long.MAX_VALUE ? read : read + 1;
         } else if (reader.added() != 0) {
@@ -136,7 +148,7 @@ final class ConsumerGroupChanges {
     }
 
     /// Propagates a pending entry's owner, delivery time and delivery count as an XCLAIM.
-    void propagateClaim(PendingEntry entry) {
+    private void propagateClaim(PendingEntry entry) {
         in.propagateInstead(
                 XCLAIM,
                 key,

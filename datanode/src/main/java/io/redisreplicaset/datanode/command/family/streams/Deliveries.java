@@ -36,6 +36,7 @@ final class Deliveries {
     private final ReadOptions options;
     private final HeapBudget budget;
     private final List<Written> written = new ArrayList<>();
+    private final List<ConsumerGroupChanges> attempts = new ArrayList<>();
     private final Set<KeyBytes> keys = new HashSet<>();
     private long newEntries;
     private int streams;
@@ -53,10 +54,11 @@ final class Deliveries {
 
     /// Called before XREADGROUP reads each stream. If the request names a stream a second time, the entries read so
     /// far are marked as delivered now. Otherwise the second read would return them again.
-    void begin(int keyIndex) {
+    void begin(int keyIndex, ConsumerGroupChanges work) {
         if (!keys.add(new KeyBytes(in.bytes(keyIndex)))) {
             commit();
         }
+        attempts.add(work);
     }
 
     // ------------------------------------------------------------------ writing the reply
@@ -181,9 +183,10 @@ final class Deliveries {
     void commit() {
         for (Written entries : written) {
             ConsumerGroupChanges work = entries.work;
-            ConsumerReader consumer = work.consumer(consumerName(), options.needsNoAcknowledgement());
+            ConsumerReader consumer =
+                    work.consumer(consumerName(), options.needsNoAcknowledgement() || entries.after != null);
             for (PendingEntry idle : entries.claimed) {
-                work.propagateClaim(work.group.assign(idle.id(), consumer, in.nowMillis(), idle.deliveries() + 1));
+                work.assign(idle.id(), consumer, in.nowMillis(), idle.deliveries() + 1);
             }
             if (entries.after == null) {
                 commitNew(work, consumer, entries.entries);
@@ -192,6 +195,8 @@ final class Deliveries {
             }
             in.changed();
         }
+        attempts.forEach(work -> work.attempted(consumerName()));
+        attempts.clear();
         written.clear();
         newEntries = 0;
     }
@@ -201,7 +206,7 @@ final class Deliveries {
         for (long i = 0; i < count && entries.next(); i++) {
             work.advanceTo(entries.id());
             if (!options.needsNoAcknowledgement()) {
-                work.propagateClaim(work.group.assign(entries.id(), consumer, in.nowMillis(), 1));
+                work.assign(entries.id(), consumer, in.nowMillis(), 1);
             }
         }
         if (count > 0) {

@@ -161,6 +161,7 @@ final class GroupClaims {
             in.changed();
         }
         in.reply().insertArrayHeader(mark, claimed);
+        work.attempted(in.bytes(3));
     }
 
     private static ConsumerGroupChanges work(Invocation in, @Nullable StreamValue stream) {
@@ -212,6 +213,7 @@ final class GroupClaims {
         in.propagateNoRequest();
         in.reply().array(3);
         new Search(in, work, minIdle, wantsIds).run(from, Math.min(max, ConsumerGroupChanges.MAX_ENTRIES));
+        work.attempted(in.bytes(3));
     }
 
     /// Scans a group's pending entries for XAUTOCLAIM. The scan stops early if the reply reaches its size limit.

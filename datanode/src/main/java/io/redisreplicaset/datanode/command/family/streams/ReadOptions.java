@@ -9,6 +9,10 @@ import java.util.concurrent.TimeUnit;
 
 /// The arguments of XREAD and XREADGROUP.
 final class ReadOptions {
+    private static final String UNBALANCED_XREAD =
+            "Unbalanced 'xread' list of streams: for each stream key an ID or '$' must be specified.";
+    private static final String UNBALANCED_XREADGROUP =
+            "Unbalanced 'xreadgroup' list of streams: for each stream key an ID or '>' must be specified.";
     /// The longest BLOCK timeout, about 146 years. Adding it to the current time cannot overflow.
     private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
@@ -60,9 +64,7 @@ final class ReadOptions {
             return at + 2;
         }
         if (more >= 1 && in.is(at, "streams")) {
-            StreamCommands.require(
-                    more % 2 == 0,
-                    "Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+            StreamCommands.require(more % 2 == 0, isOfGroup ? UNBALANCED_XREADGROUP : UNBALANCED_XREAD);
             firstKey = at + 1;
             keys = more / 2;
             return in.count();

@@ -138,10 +138,11 @@ final class StreamInfo {
     }
 
     private static void consumer(RespWriter reply, ConsumerReader consumer, long max) {
-        reply.map(4);
+        reply.map(5);
         reply.bulk("name");
         reply.bulk(consumer.name());
         number(reply, "seen-time", consumer.seenMillis());
+        number(reply, "active-time", consumer.activeMillis());
         number(reply, "pel-count", consumer.pendingCount());
         pending(reply, consumer.pending(), consumer.pendingCount(), max, false);
     }
@@ -172,16 +173,8 @@ final class StreamInfo {
         } else {
             reply.integer(group.read());
         }
-        boolean isCounted = group.read() != GroupReader.UNKNOWN && !stream.hasTombstonesFrom(group.lastId());
-        long read = isCounted ? group.read() : stream.addedUpTo(group.lastId());
         reply.bulk("lag");
-        if (stream.added() == 0) {
-            reply.integer(0);
-        } else if (read == GroupReader.UNKNOWN) {
-            reply.nil();
-        } else {
-            reply.integer(stream.added() - read); // the lag is negative if a client set ENTRIESREAD too high
-        }
+        stream.lag(group).ifPresentOrElse(reply::integer, reply::nil);
     }
 
     private static void groups(Invocation in) {
@@ -207,11 +200,16 @@ final class StreamInfo {
         RespWriter reply = in.reply();
         reply.array((int) group.consumerCount());
         group.consumers().forEachRemaining(consumer -> {
-            reply.map(3);
+            reply.map(4);
             reply.bulk("name");
             reply.bulk(consumer.name());
             number(reply, "pending", consumer.pendingCount());
             number(reply, "idle", Math.max(0, in.nowMillis() - consumer.seenMillis()));
+            long active = consumer.activeMillis();
+            number(
+                    reply,
+                    "inactive",
+                    active == ConsumerReader.NEVER_ACTIVE ? -1 : Math.max(0, in.nowMillis() - active));
         });
     }
 }

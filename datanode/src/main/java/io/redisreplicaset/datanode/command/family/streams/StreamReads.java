@@ -173,8 +173,8 @@ final class StreamReads {
 
     /// Writes one stream's part of the XREADGROUP reply. The entries are marked as delivered later.
     private static void writeEntries(Invocation in, ReadOptions options, int keyIndex, Deliveries deliveries) {
-        deliveries.begin(keyIndex);
         ConsumerGroupChanges work = work(in, options, keyIndex);
+        deliveries.begin(keyIndex, work);
         if (!in.is(options.idAt(keyIndex), ">")) {
             begin(in, keyIndex);
             deliveries.writePending(work, Ids.parseStrict(in, options.idAt(keyIndex)), options.max());
@@ -226,10 +226,11 @@ final class StreamReads {
                             : "NOGROUP No such key '" + in.text(keyIndex) + "' or consumer group '"
                                     + in.text(options.groupAt()) + "' in XREADGROUP with GROUP option");
         }
-        if (in.is(options.idAt(keyIndex), "$")) {
-            throw new ErrorReply("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the"
-                    + " history of this consumer by specifying a proper ID, or use the > ID to get new messages. The"
-                    + " $ ID would just return an empty result set.");
+        if (in.is(options.idAt(keyIndex), "$") || in.is(options.idAt(keyIndex), "+")) {
+            String id = in.text(options.idAt(keyIndex));
+            throw new ErrorReply("ERR The " + id + " ID is meaningless in the context of XREADGROUP: you want to read"
+                    + " the history of this consumer by specifying a proper ID, or use the > ID to get new messages."
+                    + " The " + id + " ID would just return an empty result set.");
         }
         if (!in.is(options.idAt(keyIndex), ">")) {
             Ids.parseStrict(in, options.idAt(keyIndex));
