@@ -81,6 +81,7 @@ final class ScriptRun implements ScriptHost {
         client.loggedIn(caller.user());
         client.database(in.database().index());
         client.noTouch(caller.isNoTouch());
+        client.importSource(caller.isImportSource());
         client.lastWriteOffset(caller.lastWriteOffset());
     }
 

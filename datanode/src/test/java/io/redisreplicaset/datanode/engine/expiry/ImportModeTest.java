@@ -32,6 +32,13 @@ final class ImportModeTest {
     }
 
     @Test
+    void a_script_of_the_importer_sees_expired_keys() {
+        importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "SET a 1 PXAT 1");
+
+        assertThat(importer.send("EVAL", "return redis.call('INCR', 'a')", "0")).isEqualTo(":2");
+    }
+
+    @Test
     void writes_fail_instead_of_evicting() {
         importer.sendPipeline("SET a 1", "CONFIG SET maxmemory-policy allkeys-lru maxmemory 1");
 

@@ -69,7 +69,6 @@ final class OomScoreTest {
         OomScore score = score("nonsense");
         set(Directives.OOM_SCORE_ADJ, "yes");
 
-        assertThatThrownBy(score::applySettings)
-                .hasMessage("Failed to set current oom_score_adj. Check server logs.");
+        assertThatThrownBy(score::applySettings).hasMessage("Failed to set current oom_score_adj. Check server logs.");
     }
 }
