@@ -32,7 +32,8 @@ final class LaterCommandsTest {
     void the_largest_entries_read_counter_still_replicates() {
         client.sendPipeline(
                 "XADD s 1 f v",
-                "XGROUP CREATE s g 0 ENTRIESREAD " + Long.MAX_VALUE,
+                "XADD s 2 f v",
+                "XGROUP CREATE s g 1 ENTRIESREAD " + Long.MAX_VALUE,
                 "XREADGROUP GROUP g c STREAMS s >");
 
         assertThat(node.replica().client().send("XINFO GROUPS s")).contains(":" + Long.MAX_VALUE);

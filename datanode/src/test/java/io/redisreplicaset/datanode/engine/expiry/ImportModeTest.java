@@ -35,7 +35,10 @@ final class ImportModeTest {
     void a_script_of_the_importer_sees_expired_keys() {
         importer.sendPipeline("CLIENT IMPORT-SOURCE ON", "SET a 1 PXAT 1");
 
-        assertThat(importer.send("EVAL", "return redis.call('INCR', 'a')", "0")).isEqualTo(":2");
+        importer.send("EVAL", "return redis.call('INCR', 'a')", "0");
+        node.runIteration();
+
+        assertThat(importer.received()).isEqualTo(":2");
     }
 
     @Test

@@ -101,7 +101,7 @@ final class RdbStartupLoaderTest {
         assertThat(disk.info()).contains("loading:0", "rdb_last_load_keys_loaded:30000");
         assertThat(node.logged)
                 .contains(
-                        "Loading RDB produced by version 7.0.15",
+                        "Loading RDB produced by version 7.4.7",
                         "Done loading RDB, keys loaded: 30000, keys expired: 0.");
         assertThat(node.logged.getLast()).startsWith("DB loaded from disk: ").endsWith(" seconds");
     }
