@@ -132,7 +132,7 @@ final class ClientLibrariesIT {
                 commands.get("key");
                 TransactionResult result = commands.exec();
                 assertThat(result.stream().toList()).isEqualTo(List.of("OK", "other"));
-                assertThat(commands.info("server")).contains("redis_version:7.0");
+                assertThat(commands.info("server")).contains("redis_version:7.4");
                 assertThat(commands.command()).isNotEmpty();
             }
             lettucePubSub(client);

@@ -374,7 +374,7 @@ final class JedisTourIT {
         assertThat(client.objectEncoding("key")).isEqualTo("embstr");
         assertThat(client.memoryUsage("key")).isPositive();
         assertThat(client.configGet("maxmemory*")).containsKeys("maxmemory", "maxmemory-policy");
-        assertThat(client.info("server")).contains("redis_version:7.0");
+        assertThat(client.info("server")).contains("redis_version:7.4");
         assertThat(client.waitReplicas("key", 0, 1)).isZero();
         assertThat((byte[]) client.executeCommand(new CommandArguments(Command.CLIENT).add("INFO")))
                 .asString(StandardCharsets.UTF_8)
