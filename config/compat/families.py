@@ -231,6 +231,7 @@ class Commands:
             words("XPENDING", k, group, self.edge(), self.edge(), self.count()),
             words("XPENDING", k, group, "-", "+", 1000, consumer), words("XCLAIM", k, group, consumer, 0, *ids, *claim),
             words("XAUTOCLAIM", k, group, consumer, 0, self.edge(), *count, *self.pick([], ["JUSTID"])),
+            # A known difference: Redis 7.4 refuses an ID below max-deleted-entry-id, so none is drawn.
             words("XSETID", k, b"%d-9" % self.stream_time), words("COPY", k, o, "REPLACE"),
             words("XSETID", k, b"%d-9" % self.stream_time,
                   *self.pick(["ENTRIESADDED", 9999], ["MAXDELETEDID", near])))

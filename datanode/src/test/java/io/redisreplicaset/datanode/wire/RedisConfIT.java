@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class RedisConfIT {
 
     @Test
     void every_directive_has_the_default_that_redis_gives_it() throws IOException {
-        try (Server redis = Program.REDIS.start(directory, "redis");
+        try (Server redis = PeerServer.redis("7.4", directory);
                 Server node = Program.NODE.start(directory, "node")) {
             Map<String, String> expected = directives(redis);
             Map<String, String> found = directives(node);
@@ -78,7 +79,8 @@ final class RedisConfIT {
 
     private static Map<String, String> directives(Server server) {
         try (Jedis client = server.client()) {
-            Map<String, String> values = new TreeMap<>(client.configGet("*"));
+            // Redis 7.4 hides this directive from patterns. The data node lists it, as its earlier releases do.
+            Map<String, String> values = new TreeMap<>(client.configGet("*", "aof-disable-auto-gc"));
             values.keySet().removeAll(GIVEN);
             return values;
         }
