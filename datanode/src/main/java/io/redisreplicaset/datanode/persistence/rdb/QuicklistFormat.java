@@ -25,7 +25,7 @@ final class QuicklistFormat {
         return StreamSupport.stream(listpacks.spliterator(), false).allMatch(node -> node.length() <= MAX_NODE_BYTES);
     }
 
-    /// Writes a list's listpacks as they are in memory, which is several times faster than writing each element.
+    /// Writes a list's listpacks as they are in memory, which is faster than writing each element.
     ///
     /// @return the unwritten remainder, or null if the value is complete
     static @Nullable ValueContinuation write(Iterable<StoredBytes> listpacks, RdbOutput out) {
