@@ -20,7 +20,7 @@ final class BusyNodeIT {
 
     @Test
     void a_stuck_master_is_reported_replaced_and_restarted(@TempDir Path directory) throws IOException {
-        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "stuck", directory)) {
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), "busy-master", directory)) {
             OperatedSet set = here.set();
             set.create("{replicas: 3, durability: Quorum, failover: {busyTimeoutMillis: 3000}}");
             set.awaitRunning();

@@ -85,7 +85,9 @@ final class DisasterRecoveryIT {
     @BeforeAll
     static void startTheOriginals() throws IOException {
         CommittedCrd.apply(client(), CommittedCrd.read());
-        Set<String> namespaces = Set.of(HOME, ELSEWHERE, DRY);
+        Set<String> namespaces = Stream.concat(
+                        Stream.of(HOME, ELSEWHERE, DRY), lossesOfCopies().map(DisasterRecoveryIT::namespaceOfCopy))
+                .collect(Collectors.toSet());
         for (String name : namespaces) {
             client().resource(new NamespaceBuilder()
                             .withNewMetadata()
@@ -184,19 +186,29 @@ final class DisasterRecoveryIT {
     }
 
     /// An object in another namespace always has another UID.
+    private static Stream<Set<Lost>> lossesOfCopies() {
+        return losses().filter(lost -> lost.contains(Lost.UID));
+    }
+
+    /// Each case has its own namespace, because a running reconcile can still create objects for a deleted set.
+    private static String namespaceOfCopy(Set<Lost> lost) {
+        return "recovery-copy-" + lossesOfCopies().toList().indexOf(lost);
+    }
+
     @TestFactory
     Stream<DynamicTest> a_copy_in_another_namespace_never_touches_the_original() {
-        return losses().filter(lost -> lost.contains(Lost.UID))
+        return lossesOfCopies()
                 .map(lost -> dynamicTest("without " + lost, () -> {
+                    String namespace = namespaceOfCopy(lost);
                     List<Long> epochs = epochs(HOME);
                     try {
                         sets(HOME).forEach(original -> copy(original, lost));
-                        assertThat(SetIdentity.runBy(pod(vault(ELSEWHERE))))
+                        assertThat(SetIdentity.runBy(pod(vault(namespace))))
                                 .isEqualTo(SetIdentity.runBy(pod(vault(HOME))));
                         if (lost.containsAll(Set.of(Lost.OWNERS, Lost.ANNOTATIONS))) {
-                            runTheCopies();
+                            runTheCopies(namespace);
                         }
-                        for (OperatedSet copy : sets(ELSEWHERE)) {
+                        for (OperatedSet copy : sets(namespace)) {
                             OperatedSet original = new OperatedSet(client(), HOME, copy.name());
                             assertThat(read(original)).isEqualTo("original");
                             assertThat(password(copy, "internal")).isNotEqualTo(password(original, "internal"));
@@ -207,45 +219,46 @@ final class DisasterRecoveryIT {
                         }
                         assertThat(epochs(HOME)).isEqualTo(epochs);
                     } finally {
-                        sets(ELSEWHERE).forEach(copy -> NamespaceBackup.of(copy).deleteAll());
+                        sets(namespace).forEach(copy -> copy.set().delete());
                     }
                 }));
     }
 
     /// Runs the data nodes of the copied sets. Only two cases do this, one with and one without the status; the
     /// others only check the new pod's identity.
-    private static void runTheCopies() throws IOException {
-        Path disks = Files.createTempDirectory(directory, ELSEWHERE);
+    private static void runTheCopies(String namespace) throws IOException {
+        Path disks = Files.createTempDirectory(directory, namespace);
         copyVolume(directory.resolve(HOME).resolve("vault-0"), disks.resolve("vault-0"));
-        try (FakeKubelet _ = kubelet.forNamespace(ELSEWHERE, disks)) {
-            sets(ELSEWHERE).forEach(DisasterRecoveryIT::awaitServing);
+        try (FakeKubelet _ = kubelet.forNamespace(namespace, disks)) {
+            sets(namespace).forEach(DisasterRecoveryIT::awaitServing);
 
-            assertThat(read(vault(ELSEWHERE))).isEqualTo("original");
-            assertThat(read(cache(ELSEWHERE))).isNull();
-            await().atMost(TIMEOUT).until(() -> reasons(cache(ELSEWHERE)).contains("DataLost"));
-            sets(ELSEWHERE).forEach(copy -> write(copy, "copy"));
+            assertThat(read(vault(namespace))).isEqualTo("original");
+            assertThat(read(cache(namespace))).isNull();
+            await().atMost(TIMEOUT).until(() -> reasons(cache(namespace)).contains("DataLost"));
+            sets(namespace).forEach(copy -> write(copy, "copy"));
         }
     }
 
     private static void copy(OperatedSet original, Set<Lost> lost) {
+        String namespace = namespaceOfCopy(lost);
         NamespaceBackup backup = NamespaceBackup.of(original);
         backup.set()
                 .setSpec(SpecYaml.spec(
                         "{paused: true, replicas: 1" + (original.name().equals("vault") ? ", " + VOLUMES : "") + "}"));
-        OperatedSet copy = new OperatedSet(client(), ELSEWHERE, original.name());
-        backup.restoreChildren(ELSEWHERE, !lost.contains(Lost.OWNERS));
-        backup.restoreSet(ELSEWHERE, !lost.contains(Lost.ANNOTATIONS), !lost.contains(Lost.STATUS));
+        OperatedSet copy = new OperatedSet(client(), namespace, original.name());
+        backup.restoreChildren(namespace, !lost.contains(Lost.OWNERS));
+        backup.restoreSet(namespace, !lost.contains(Lost.ANNOTATIONS), !lost.contains(Lost.STATUS));
         await("even a paused copy loses the original's address")
                 .atMost(TIMEOUT)
                 .until(() -> endpoints(copy).isEmpty());
         if (isGarbage(lost)) {
             NamespaceBackup.of(copy).deleteOwnedChildren();
         }
-        List<String> copied = podUids(ELSEWHERE);
+        List<String> copied = podUids(namespace);
         copy.patch("{paused: false}");
         await("the copied pod is replaced").atMost(TIMEOUT).until(() -> {
             Pod pod = client().pods()
-                    .inNamespace(ELSEWHERE)
+                    .inNamespace(namespace)
                     .withName(copy.name() + "-0")
                     .get();
             return pod != null && !copied.contains(pod.getMetadata().getUid());
