@@ -306,7 +306,15 @@ final class OpenAttempt {
     // ------------------------------------------------------------------ aborting and waiting
 
     private boolean isOver() {
-        return !attempt.startedAt().plus(Deadlines.ATTEMPT).isAfter(view.now());
+        return !deadline().isAfter(view.now());
+    }
+
+    private Instant deadline() {
+        Instant ofAttempt = attempt.startedAt().plus(Deadlines.ATTEMPT);
+        return memory.attempt()
+                .map(stage -> stage.since().plus(Deadlines.STAGE))
+                .filter(ofAttempt::isBefore)
+                .orElse(ofAttempt);
     }
 
     /// Aborts the election. Nodes cannot take back their votes, so the next election must use a higher epoch
@@ -333,7 +341,7 @@ final class OpenAttempt {
     FailoverStep waiting(List<Action> actions, String doing) {
         List<Action> all = new ArrayList<>(actions);
         Instant next = view.now().plus(Deadlines.COMMAND_RETRY);
-        Instant deadline = attempt.startedAt().plus(Deadlines.ATTEMPT);
+        Instant deadline = deadline();
         all.add(new Action.WaitUntil(next.isAfter(deadline) && deadline.isAfter(view.now()) ? deadline : next, doing));
         return new FailoverStep(all, memory, phase(attempt), doing);
     }

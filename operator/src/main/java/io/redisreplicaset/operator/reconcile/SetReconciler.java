@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// How long a shutdown waits for failovers and switchovers; well within the pod's grace period of 15 s.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
+    /// How many new replica sets are reconciled at once. Hundreds at a time would fill the heap, and their API
+    /// requests would delay the failovers of running sets.
+    private static final int MAX_CONCURRENT_CREATIONS = 8;
+
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
@@ -82,6 +87,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private final String coordinator;
     private final BooleanSupplier leads;
     private final WatchedSets sets = new WatchedSets();
+    private final Semaphore creations = new Semaphore(MAX_CONCURRENT_CREATIONS, true);
     private volatile @Nullable Parts parts;
 
     /// The components that can be created only once the Operator SDK has supplied the event source context.
@@ -169,6 +175,18 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             sets.forget(ResourceID.fromResource(cached));
             return UpdateControl.noUpdate();
         }
+        if (hasStarted(cached)) {
+            return reconcileExisting(cached);
+        }
+        creations.acquire();
+        try {
+            return reconcileExisting(cached);
+        } finally {
+            creations.release();
+        }
+    }
+
+    private UpdateControl<RedisReplicaSet> reconcileExisting(RedisReplicaSet cached) throws InterruptedException {
         Instant begin = steadyClock.instant();
         String outcome = "failed";
         try {

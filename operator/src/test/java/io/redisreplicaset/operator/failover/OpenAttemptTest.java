@@ -203,6 +203,26 @@ final class OpenAttemptTest {
     }
 
     @Test
+    void votes_are_requested_however_long_the_api_server_took_to_store_the_epoch() {
+        SetFixture set = fencing();
+        passes(set, Deadlines.ATTEMPT);
+
+        assertThat(StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now))
+                        .effects())
+                .hasAtLeastOneElementOfType(Action.Fence.class);
+    }
+
+    @Test
+    void the_winner_is_promoted_however_long_the_api_server_took_to_store_it() {
+        SetFixture set = promoting();
+        passes(set, Deadlines.ATTEMPT);
+
+        assertThat(StepUnderTest.of(set, CoordinatorState.fresh(SetFixture.COORDINATOR, set.now))
+                        .effects())
+                .hasAtLeastOneElementOfType(Action.Promote.class);
+    }
+
+    @Test
     void no_node_is_deleted_or_repointed_during_an_attempt() {
         SetFixture set = bothPromised().learner(3).with(0, node -> node.answers = true);
         set.replicas = 3;

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// A read-your-writes cache of pod writes that the informer has not delivered yet. Without it a new pod would be
 /// created twice, and stale labels would be read. Thread-safe.
@@ -18,14 +20,20 @@ public final class PodWriteCache {
     /// expiry covers a watch event that it missed.
     static final Duration LIFETIME = Duration.ofSeconds(10);
 
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
     /// @param at the time of the write, from `clock`
     private record Written(Pod pod, Instant at) {}
 
     private final InstantSource clock;
-    private final Map<String, Written> written = new HashMap<>();
+
+    /// By `namespace/name`. Sorted, so that reading one replica set's pods does not visit those of all others.
+    private final NavigableMap<String, Written> written = new TreeMap<>();
 
     /// When each pod deletion was observed, by pod UID.
     private final Map<String, Instant> gone = new HashMap<>();
+
+    private Instant nextSweep = Instant.MIN;
 
     public PodWriteCache(InstantSource clock) {
         this.clock = clock;
@@ -53,19 +61,24 @@ public final class PodWriteCache {
     ///
     /// @param namePrefix such new pods are included only if their names start with this
     public synchronized List<Pod> over(List<Pod> cached, String namespace, String namePrefix) {
-        Instant oldest = clock.instant().minus(LIFETIME);
-        written.values().removeIf(mine -> mine.at().isBefore(oldest));
-        gone.values().removeIf(at -> at.isBefore(oldest));
+        Instant now = clock.instant();
+        Instant oldest = now.minus(LIFETIME);
+        String prefix = namespace + "/" + namePrefix;
+        Map<String, Written> ofSet = written.subMap(prefix, prefix + Character.MAX_VALUE);
+        ofSet.values().removeIf(mine -> mine.at().isBefore(oldest));
+        if (!now.isBefore(nextSweep)) {
+            nextSweep = now.plus(SWEEP_INTERVAL);
+            written.values().removeIf(mine -> mine.at().isBefore(oldest));
+            gone.values().removeIf(at -> at.isBefore(oldest));
+        }
         List<Pod> pods = new ArrayList<>(cached.size());
         Set<String> seen = new HashSet<>();
         for (Pod pod : cached) {
             seen.add(key(pod));
             pods.add(newer(pod));
         }
-        written.forEach((key, mine) -> {
-            boolean isMeant = namespace.equals(mine.pod().getMetadata().getNamespace())
-                    && mine.pod().getMetadata().getName().startsWith(namePrefix);
-            if (isMeant && !seen.contains(key)) {
+        ofSet.forEach((key, mine) -> {
+            if (!seen.contains(key)) {
                 pods.add(mine.pod());
             }
         });

@@ -13,6 +13,10 @@ public final class Deadlines {
     /// The timeout after which an epoch change, such as a failover, is aborted.
     public static final Duration ATTEMPT = Duration.ofSeconds(10);
 
+    /// The minimum time for voting, and again for the promotion, even beyond [#ATTEMPT]. Each begins with a status
+    /// write. Without this minimum, a slow API server could use up the timeout of every election.
+    public static final Duration STAGE = Duration.ofSeconds(2);
+
     /// The limit for each of two switchover phases: waiting for the target to nearly catch up, and pausing writes.
     public static final Duration SWITCHOVER = Duration.ofSeconds(5);
 
