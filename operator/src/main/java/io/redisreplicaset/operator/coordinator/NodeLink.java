@@ -32,6 +32,7 @@ final class NodeLink implements AutoCloseable {
     private final InstantSource clock;
     private final Runnable wakeup;
     private final NodeWatch watch;
+    private final PollSchedule schedule;
 
     private final ReentrantLock commandLock = new ReentrantLock();
     private final UnreportedScripts scripts = new UnreportedScripts();
@@ -43,7 +44,7 @@ final class NodeLink implements AutoCloseable {
     private volatile boolean wasPolled;
     private volatile boolean isClosed;
 
-    /// @param poll how often to poll the node's status if it sends no change notifications
+    /// @param poll how often to poll the node's status while it is changing or unhealthy
     /// @param wakeup called when the node's status has changed in a way that needs a reconcile
     NodeLink(String name, Address address, SetRuntime runtime, Duration poll, InstantSource clock, Runnable wakeup) {
         this(name, address, runtime, poll, Deadlines.COMMAND, clock, wakeup);
@@ -65,7 +66,8 @@ final class NodeLink implements AutoCloseable {
         this.clock = clock;
         this.wakeup = wakeup;
         this.status = new Observation.Unknown<>("it has not been polled yet", clock.instant());
-        this.watch = new NodeWatch(this, poll, clock, wakeup);
+        this.watch = new NodeWatch(this, clock, wakeup);
+        this.schedule = new PollSchedule(poll, clock.instant());
     }
 
     void start() {
@@ -107,8 +109,42 @@ final class NodeLink implements AutoCloseable {
     }
 
     /// Polls the node's status.
-    void pollStatus() {
-        run(NodeCommand.STATUS);
+    ///
+    /// @return when the next poll is due
+    Instant pollStatus() {
+        commandLock.lock();
+        try {
+            send(NodeCommand.STATUS);
+            return schedule.nextPoll(status);
+        } finally {
+            commandLock.unlock();
+        }
+    }
+
+    /// Handles the status in a keep-alive push: stores it if it confirms the cached one, and polls if it does not.
+    /// Ignores it while the node is being polled anyway.
+    ///
+    /// @return when the next poll is due
+    Instant onKeepAlive(RespReply reply) {
+        Instant arrived = clock.instant();
+        commandLock.lock();
+        try {
+            if (schedule.isQuiet(status) && arrived.isAfter(status.at())) {
+                readPush(reply, arrived)
+                        .filter(pushed -> schedule.confirms(status, pushed))
+                        .ifPresentOrElse(this::storeStatus, () -> send(NodeCommand.STATUS));
+            }
+            return schedule.nextPoll(status);
+        } finally {
+            commandLock.unlock();
+        }
+    }
+
+    private Optional<Observation<NodeStatus>> readPush(RespReply reply, Instant arrived) {
+        return NodeStatusReader.read(reply, runtime.setId(), name) instanceof Reading.Parsed(NodeStatus known)
+                        && NodeStatusReader.reportsActivity(reply)
+                ? Optional.of(new Observation.Known<>(withMemoryHold(known, arrived), arrived))
+                : Optional.empty();
     }
 
     /// Sends a command to the node and waits for the reply. Afterwards, `status()` returns the node's new status,
@@ -116,22 +152,28 @@ final class NodeLink implements AutoCloseable {
     void run(NodeCommand command) {
         commandLock.lock();
         try {
-            if (isClosed) {
-                return;
-            }
-            Instant sent = clock.instant();
-            try {
-                handleReply(command, call(command), sent);
-                runtime.recordPoll(true, Duration.between(sent, clock.instant()));
-            } catch (IOException unreachable) {
-                runtime.recordPoll(false, Duration.between(sent, clock.instant()));
-                disconnect();
-                scripts.forget();
-                updateStatus(new Observation.Unknown<>(PlainReason.of(unreachable), sent));
-            }
+            schedule.changed(clock.instant());
+            send(command);
         } finally {
             commandLock.unlock();
         }
+    }
+
+    private void send(NodeCommand command) {
+        if (isClosed) {
+            return;
+        }
+        Instant sent = clock.instant();
+        try {
+            handleReply(command, call(command), sent);
+            runtime.recordPoll(true, Duration.between(sent, clock.instant()));
+        } catch (IOException unreachable) {
+            runtime.recordPoll(false, Duration.between(sent, clock.instant()));
+            disconnect();
+            scripts.forget();
+            updateStatus(new Observation.Unknown<>(PlainReason.of(unreachable), sent));
+        }
+        schedule.polled(clock.instant());
     }
 
     private RespReply call(NodeCommand command) throws IOException {
@@ -204,14 +246,19 @@ final class NodeLink implements AutoCloseable {
 
     private void updateStatus(Observation<NodeStatus> fact) {
         Observation<NodeStatus> before = status;
+        storeStatus(fact);
+        if (StatusDiff.differ(before, fact)) {
+            schedule.changed(clock.instant());
+            wakeup.run();
+        }
+    }
+
+    private void storeStatus(Observation<NodeStatus> fact) {
         fact.known()
                 .filter(known -> known.role() == NodeRole.MASTER)
                 .ifPresent(master -> masterSign = Optional.of(new MasterSign(master.epoch(), fact.at())));
         status = fact;
         wasPolled = true;
-        if (StatusDiff.differ(before, fact)) {
-            wakeup.run();
-        }
     }
 
     private void disconnect() {

@@ -101,11 +101,7 @@ final class NodeStatusReader {
 
     /// Whether the status reply has the `busyMs` field, which older releases lack.
     static boolean reportsActivity(RespReply reply) {
-        try {
-            return StatusMap.of(reply).has("busyMs");
-        } catch (StatusMap.MissingField notAMap) {
-            return false;
-        }
+        return StatusMap.has(reply, "busyMs");
     }
 
     private static Activity activity(StatusMap map) throws StatusMap.MissingField {

@@ -15,11 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps one data node's status up to date. Polls it at a regular interval, whenever the node sends a change
-/// notification, and on disconnect.
-///
-/// The content of a notification is ignored, because it could be arbitrarily old. The reply to a poll is never older
-/// than the request.
+/// Keeps one data node's status up to date by reading its `REPLICASET WATCH` pushes. Polls the status when the node
+/// announces a change, on disconnect, and when the [PollSchedule] asks for it.
 final class NodeWatch implements AutoCloseable {
     private static final List<String> WATCH = List.of("REPLICASET", "WATCH");
     private static final String ALIVE = "alive";
@@ -33,15 +30,15 @@ final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
 
     private final NodeLink link;
-    private final Duration poll;
+
     private final InstantSource clock;
     private final Runnable wakeup;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable NodeConnection connection;
 
-    NodeWatch(NodeLink link, Duration poll, InstantSource clock, Runnable wakeup) {
+    NodeWatch(NodeLink link, InstantSource clock, Runnable wakeup) {
         this.link = link;
-        this.poll = poll;
+
         this.clock = clock;
         this.wakeup = wakeup;
     }
@@ -78,21 +75,23 @@ final class NodeWatch implements AutoCloseable {
     }
 
     private void listen(NodeConnection open) throws IOException {
-        Instant askAgain = refreshStatus();
+        Instant nextPoll = link.pollStatus();
         Instant lastPush = clock.instant();
         while (!isClosed()) {
-            Duration silence = Duration.between(clock.instant(), askAgain);
+            Duration silence = Duration.between(clock.instant(), nextPoll);
             Optional<RespReply> push = open.poll(silence.isPositive() ? silence : Duration.ZERO, Deadlines.COMMAND);
             if (push.isPresent()) {
                 lastPush = clock.instant();
             } else if (clock.instant().isAfter(lastPush.plus(MAX_SILENCE))) {
                 throw new IOException("no push for " + MAX_SILENCE.toSeconds() + " s");
             }
-            boolean isChange = push.isPresent() && !isAlive(push.get());
-            // Poll the status if the node announced a change or the polling interval has passed. A keep-alive message
-            // alone causes no poll.
-            if (isChange || !clock.instant().isBefore(askAgain)) {
-                askAgain = refreshStatus();
+            Optional<RespReply> keepAlive = push.flatMap(NodeWatch::statusOfKeepAlive);
+            if (keepAlive.isPresent()) {
+                nextPoll = link.onKeepAlive(keepAlive.get());
+            }
+            boolean isChange = push.isPresent() && keepAlive.isEmpty();
+            if (isChange || !clock.instant().isBefore(nextPoll)) {
+                nextPoll = link.pollStatus();
             }
             if (isChange) {
                 wakeup.run();
@@ -100,21 +99,13 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// Polls the node's status.
-    ///
-    /// @return when the next regular poll is due
-    private Instant refreshStatus() {
-        link.pollStatus();
-        // Poll again sooner if the status is unknown, for example after a timeout.
-        boolean isKnown = link.status().known().isPresent();
-        return clock.instant().plus(isKnown || poll.compareTo(LONGEST_RETRY) < 0 ? poll : LONGEST_RETRY);
-    }
-
-    private static boolean isAlive(RespReply push) {
+    private static Optional<RespReply> statusOfKeepAlive(RespReply push) {
         return push instanceof RespReply.Sequence(List<RespReply> words)
-                && words.size() > 1
-                && words.get(1) instanceof RespReply.Bulk(String event)
-                && event.equals(ALIVE);
+                        && words.size() > 2
+                        && words.get(1) instanceof RespReply.Bulk(String event)
+                        && event.equals(ALIVE)
+                ? Optional.of(words.get(2))
+                : Optional.empty();
     }
 
     private boolean isClosed() {

@@ -1,12 +1,9 @@
 package io.redisreplicaset.operator.node;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
@@ -20,14 +17,12 @@ import javax.net.ssl.SSLSocket;
 
 /// A blocking connection to a data node. Not thread-safe, except for [#close], which wakes a blocked reader.
 public final class NodeConnection implements AutoCloseable {
-    /// Just large enough for a status reply, because an operator holds two connections to each of hundreds of nodes.
-    private static final int READ_BYTES = 2048;
 
     /// The TCP socket beneath TLS. It is closed directly, because closing the TLS socket could block on a frozen node.
     private final Socket socket;
 
     private final OutputStream wire;
-    private final PushbackInputStream in;
+
     private final RespReader reader;
 
     /// The credentials that this connection authenticated with, out of the candidate passwords; empty before
@@ -37,8 +32,7 @@ public final class NodeConnection implements AutoCloseable {
     private NodeConnection(Socket socket, Socket outermost) throws IOException {
         this.socket = socket;
         this.wire = outermost.getOutputStream();
-        this.in = new PushbackInputStream(new BufferedInputStream(outermost.getInputStream(), READ_BYTES));
-        this.reader = new RespReader(in);
+        this.reader = new RespReader(outermost.getInputStream());
     }
 
     /// Connects and authenticates as the operator. The password itself is never sent.
@@ -167,16 +161,12 @@ public final class NodeConnection implements AutoCloseable {
     /// @param timeout the timeout for the rest
     public Optional<RespReply> poll(Duration firstByteTimeout, Duration timeout) throws IOException {
         socket.setSoTimeout(millis(firstByteTimeout));
-        int first;
         try {
-            first = in.read();
+            reader.awaitReply();
         } catch (SocketTimeoutException silent) {
             return Optional.empty();
         }
-        if (first < 0) {
-            throw new EOFException("the node closed the connection");
-        }
-        in.unread(first);
+
         return Optional.of(read(timeout, timeout));
     }
 
@@ -190,7 +180,7 @@ public final class NodeConnection implements AutoCloseable {
     /// @param silence the timeout of each socket read, including reads of the content
     public Payload payload(Duration silence) throws IOException {
         socket.setSoTimeout(millis(silence));
-        return new Payload(reader.payloadLength(), in);
+        return new Payload(reader.payloadLength(), reader.remainder());
     }
 
     /// Reads the next reply.

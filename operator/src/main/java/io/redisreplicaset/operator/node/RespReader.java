@@ -1,8 +1,10 @@
 package io.redisreplicaset.operator.node;
 
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,13 +18,22 @@ final class RespReader {
     static final int MAX_ELEMENTS = 4096;
     static final int MAX_DEPTH = 8;
 
+    /// Any number with this many digits fits a long.
+    private static final int SAFE_DIGITS = 18;
+
+    /// Just large enough for a status reply, because an operator holds two connections to each of thousands of nodes.
+    private static final int BUFFER_BYTES = 2048;
+
     private final InputStream in;
 
-    /// Reused for every line: a status reply has over 100 lines, and the operator reads thousands of replies per
-    /// second.
+    /// Replaces a `BufferedInputStream`, which takes a lock for every byte.
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+
+    private int position;
+    private int limit;
+
     private byte[] lineBytes = new byte[64];
 
-    /// @param in should be buffered, because it is read byte by byte
     RespReader(InputStream in) {
         this.in = in;
     }
@@ -31,6 +42,18 @@ final class RespReader {
     /// @throws IOException if the stream ended or failed
     RespReply read() throws IOException {
         return read(0);
+    }
+
+    /// Waits for the first byte of a reply without consuming it, so the reader stays usable after a timeout.
+    void awaitReply() throws IOException {
+        if (position == limit && !fill()) {
+            throw new EOFException("the node closed the connection");
+        }
+    }
+
+    /// Returns all input that has not been parsed. The reader must not be used afterwards.
+    InputStream remainder() {
+        return new SequenceInputStream(new ByteArrayInputStream(buffer, position, limit - position), in);
     }
 
     /// Reads the length header of an RDB payload, skipping the keepalive newlines before it.
@@ -54,14 +77,15 @@ final class RespReader {
         if (depth > MAX_DEPTH) {
             throw new ProtocolException("a reply is nested deeper than " + MAX_DEPTH);
         }
-        int kind = in.read();
-        if (kind < 0) {
-            throw new EOFException("the node closed the connection");
-        }
+        awaitReply();
+        int kind = next();
         return switch (kind) {
             case '+' -> new RespReply.Text(line());
             case '-' -> new RespReply.Failure(line());
-            case ':' -> new RespReply.IntegerReply(signed(line()));
+            case ':' -> {
+                long number = plainNumber();
+                yield new RespReply.IntegerReply(number < 0 ? signed(line()) : number);
+            }
             case '$' -> bulk();
             case '*', '>' -> sequence(depth);
             default -> throw new ProtocolException("expected a reply, got the byte 0x" + Integer.toHexString(kind));
@@ -73,14 +97,26 @@ final class RespReader {
         if (length < 0) {
             return new RespReply.Absent();
         }
-        byte[] bytes = in.readNBytes(length + 2);
-        if (bytes.length < length + 2) {
+        if (limit - position >= length + 2) {
+            int start = position;
+            position += length + 2;
+            return bulk(buffer, start, length);
+        }
+        byte[] bytes = new byte[length + 2];
+        int buffered = limit - position;
+        System.arraycopy(buffer, position, bytes, 0, buffered);
+        position = limit;
+        if (buffered + in.readNBytes(bytes, buffered, bytes.length - buffered) < bytes.length) {
             throw new EOFException("a bulk reply of " + length + " bytes was cut off");
         }
-        if (bytes[length] != '\r' || bytes[length + 1] != '\n') {
+        return bulk(bytes, 0, length);
+    }
+
+    private static RespReply bulk(byte[] bytes, int start, int length) throws IOException {
+        if (bytes[start + length] != '\r' || bytes[start + length + 1] != '\n') {
             throw new ProtocolException("a bulk reply of " + length + " bytes is not terminated by CRLF");
         }
-        return new RespReply.Bulk(new String(bytes, 0, length, StandardCharsets.UTF_8));
+        return new RespReply.Bulk(new String(bytes, start, length, StandardCharsets.UTF_8));
     }
 
     private RespReply sequence(int depth) throws IOException {
@@ -96,11 +132,30 @@ final class RespReader {
     }
 
     private int length(String what, int max) throws IOException {
-        long length = parseInteger(line(), what);
+        long length = plainNumber();
+        if (length < 0) {
+            length = parseInteger(line(), what);
+        }
         if (length < -1 || length > max) {
             throw new ProtocolException(what + ": wanted -1 to " + max + ", got " + length);
         }
         return (int) length;
+    }
+
+    /// Reads a non-negative number straight from the buffer. Returns -1, and consumes nothing, for any other line.
+    private long plainNumber() {
+        long number = 0;
+        int end = position;
+        while (end < limit && buffer[end] >= '0' && buffer[end] <= '9') {
+            number = number * 10 + (buffer[end++] - '0');
+        }
+        int digits = end - position;
+        boolean isCanonical = digits == 1 || (digits > 1 && digits <= SAFE_DIGITS && buffer[position] != '0');
+        if (!isCanonical || end + 2 > limit || buffer[end] != '\r' || buffer[end + 1] != '\n') {
+            return -1;
+        }
+        position = end + 2;
+        return number;
     }
 
     /// RESP allows a plus sign in an integer reply, but not in a length.
@@ -140,10 +195,15 @@ final class RespReader {
     }
 
     private int next() throws IOException {
-        int next = in.read();
-        if (next < 0) {
+        if (position == limit && !fill()) {
             throw new EOFException("a line was cut off");
         }
-        return next;
+        return buffer[position++] & 0xFF;
+    }
+
+    private boolean fill() throws IOException {
+        limit = Math.max(0, in.read(buffer));
+        position = 0;
+        return limit > 0;
     }
 }

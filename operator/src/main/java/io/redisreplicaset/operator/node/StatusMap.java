@@ -30,7 +30,7 @@ public final class StatusMap {
         if (!(reply instanceof RespReply.Sequence(List<RespReply> flat)) || flat.size() % 2 != 0) {
             throw new MissingField("", "a map");
         }
-        Map<String, RespReply> fields = new HashMap<>();
+        Map<String, RespReply> fields = HashMap.newHashMap(flat.size() / 2);
         for (int i = 0; i < flat.size(); i += 2) {
             fields.put(text(flat.get(i), "(a name)"), flat.get(i + 1));
         }
@@ -63,6 +63,18 @@ public final class StatusMap {
 
     public boolean has(String name) {
         return fields.containsKey(name);
+    }
+
+    /// Whether a reply has a field, without the cost of building the map.
+    public static boolean has(RespReply reply, String name) {
+        if (reply instanceof RespReply.Sequence(List<RespReply> flat)) {
+            for (int i = 0; i < flat.size(); i += 2) {
+                if (flat.get(i) instanceof RespReply.Bulk(String field) && field.equals(name)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     public List<String> texts(String name) throws MissingField {

@@ -10,7 +10,8 @@ public sealed interface Observation<T> {
 
     /// A value that the data node reported.
     ///
-    /// @param at when the request was sent, not when the reply arrived, so the value is never older than this
+    /// @param at when the request was sent, so the value is never older than this; or when a keep-alive push
+    ///     confirmed that the value is unchanged
     record Known<T>(T value, Instant at) implements Observation<T> {}
 
     /// No value could be obtained from the data node.
