@@ -2,6 +2,7 @@
 
 import os
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 CACHE = Path(os.environ.get("RRS_CLUSTER_HOME", Path.home() / ".cache/rrs-cluster"))
@@ -17,3 +18,8 @@ def current() -> dict[str, str]:
         if not os.access(program, os.X_OK):
             sys.exit(f"{program} not found: run `config/test/tools all`")
     return programs
+
+
+def chosen(programs: Sequence[str] | None) -> dict[str, str]:
+    """Returns the programs of a `--peers` option by name, or the current peers if it was not given."""
+    return {program: program for program in programs} if programs else current()
