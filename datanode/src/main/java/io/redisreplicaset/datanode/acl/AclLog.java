@@ -52,6 +52,8 @@ public final class AclLog {
         }
     }
 
+    /// One ACL LOG entry: a denial and how often it occurred.
+    ///
     /// @param updatedMillis the Unix time of the latest denial
     /// @param client the CLIENT LIST line of the client that was denied most recently
     public record Entry(long id, Event event, long count, long createdMillis, long updatedMillis, String client) {}
@@ -60,6 +62,8 @@ public final class AclLog {
     private final Map<String, Long> totals = new HashMap<>();
     private long nextId;
 
+    /// Logs a denial, merging a repeat into the earlier entry.
+    ///
     /// @param maxEntries the maximum log length; the oldest entries are dropped
     public void add(Event event, long nowMillis, String client, long maxEntries) {
         totals.merge(event.reason(), 1L, Long::sum);

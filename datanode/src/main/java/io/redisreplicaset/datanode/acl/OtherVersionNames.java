@@ -23,6 +23,8 @@ final class OtherVersionNames {
 
     private OtherVersionNames() {}
 
+    /// Returns whether another Redis or Valkey version has this command or category.
+    ///
     /// @param name a command, or a category with its `@`
     static boolean contains(String name) {
         return NAMES.contains(Ascii.lowerCase(name));

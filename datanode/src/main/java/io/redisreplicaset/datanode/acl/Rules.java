@@ -68,7 +68,7 @@ public final class Rules {
         return selectors.getFirst();
     }
 
-    // ------------------------------------------------------------------ rules
+    // ---- Applying ACL SETUSER rules
 
     /// Joins a selector that is split over several arguments, such as `(~a`, `+get)`.
     ///
@@ -170,7 +170,7 @@ public final class Rules {
         }
     }
 
-    // ------------------------------------------------------------------ checks
+    // ---- Checking passwords and permissions
 
     public boolean isOn() {
         return isOn;
@@ -235,12 +235,14 @@ public final class Rules {
         return before.selectors.stream().allMatch(old -> !old.allowsAllChannels() && kept.containsAll(old.channels()));
     }
 
+    /// Returns whether any of the user's selectors allows the channel.
+    ///
     /// @param isPattern whether `name` is a PSUBSCRIBE pattern
     public boolean allowsChannel(byte[] name, boolean isPattern) {
         return selectors.stream().anyMatch(selector -> selector.allowsChannel(name, isPattern));
     }
 
-    // ------------------------------------------------------------------ introspection
+    // ---- Reporting the user's rules and their heap use
 
     long heapBytes() {
         return RuleCost.of(passwords)

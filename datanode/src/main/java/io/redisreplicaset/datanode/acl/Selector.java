@@ -38,6 +38,8 @@ public final class Selector {
         allowsAllChannels = other.allowsAllChannels;
     }
 
+    /// Parses a selector from its ACL rules.
+    ///
     /// @param text the rules between the parentheses
     static Selector of(KnownCommands known, String text, boolean allowsAllChannels) throws RuleException {
         Selector selector = new Selector(known, allowsAllChannels);
@@ -54,8 +56,10 @@ public final class Selector {
         return selector;
     }
 
-    // ------------------------------------------------------------------ rules
+    // ---- Applying key, channel and command rules
 
+    /// Applies one ACL rule to this selector.
+    ///
     /// @throws RuleException if the rule is invalid; the selector is then unchanged
     void apply(String rule) throws RuleException {
         switch (rule.toLowerCase(Locale.ROOT)) {
@@ -167,13 +171,13 @@ public final class Selector {
         commands.firstArgument(command, word);
     }
 
-    // ------------------------------------------------------------------ checks
+    // ---- Checking a request's command, keys and channels
 
     boolean allowsAll() {
         return allowsAllKeys && allowsAllChannels && commands.hasAll();
     }
 
-    /// @return null if this selector allows the request
+    /// Returns why this selector denies the request, or null if the request is allowed.
     @Nullable
     Denial denial(KnownCommand command, Request request, List<NamedKey> named) {
         if (!commands.allow(command, request)) {
@@ -202,6 +206,8 @@ public final class Selector {
         return false;
     }
 
+    /// Returns whether this selector allows the channel.
+    ///
     /// @param isPattern whether `name` is a pattern, which must literally equal an allowed one
     boolean allowsChannel(byte[] name, boolean isPattern) {
         return allowsAllChannels
@@ -224,7 +230,7 @@ public final class Selector {
         return Collections.unmodifiableSet(channels.keySet());
     }
 
-    // ------------------------------------------------------------------ introspection
+    // ---- Reporting the selector's rules and their heap use
 
     long heapBytes() {
         return RuleCost.SELECTOR_BYTES

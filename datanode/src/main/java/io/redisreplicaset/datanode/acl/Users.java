@@ -121,6 +121,8 @@ public final class Users {
         }
     }
 
+    /// Checks that the user may be deleted.
+    ///
     /// @throws RuleException if the user is `default` or an internal user
     public void requireRemovable(String name) throws RuleException {
         if (name.equals(DEFAULT)) {
@@ -129,7 +131,7 @@ public final class Users {
         requireNotInternal(name);
     }
 
-    /// @return the removed user, or null if none was removed
+    /// Removes and returns the named user; returns null if none was removed.
     public @Nullable User remove(String name) {
         return name.equals(DEFAULT) ? null : byName.remove(name);
     }

@@ -20,7 +20,7 @@ public final class SharedBytes {
     /// Allocates uninitialized off-heap buffers. The caller fills each buffer and must release it.
     @FunctionalInterface
     public interface Source {
-        /// @return null if there is not enough memory for `length` bytes
+        /// Allocates a buffer of `length` bytes, or returns null if there is not enough memory.
         @Nullable
         SharedBytes allocate(int length);
     }
@@ -29,6 +29,8 @@ public final class SharedBytes {
     private final AtomicInteger holders;
     private final Runnable onReleased;
 
+    /// Wraps a memory segment, starting with one reference.
+    ///
     /// @param onReleased runs on the thread that releases the last reference
     public SharedBytes(MemorySegment segment, Runnable onReleased) {
         this(segment, new AtomicInteger(1), onReleased);
@@ -71,6 +73,8 @@ public final class SharedBytes {
         return retainedByteBuf(from, length, () -> {});
     }
 
+    /// Returns a Netty view of a range, and retains this buffer until the view is released.
+    ///
     /// @param onViewReleased runs on the thread that releases the view
     public ByteBuf retainedByteBuf(int from, int length, Runnable onViewReleased) {
         retain();

@@ -22,7 +22,10 @@ public final class Splices {
                 .sum();
     }
 
-    /// @param position where in the output buffer the off-heap value belongs. Values must be added in position order
+    /// Retains an off-heap value for insertion into the output.
+    ///
+    /// @param position where in the output buffer the off-heap value belongs. Values must be added in position
+    ///     order
     public void add(int position, SharedBytes shared) {
         shared.retain();
         all.add(new Splice(position, shared));

@@ -28,8 +28,9 @@ public final class CheckCommand {
 
     private CheckCommand() {}
 
-    /// @param arguments those after [#SWITCH]
-    /// @return the exit code
+    /// Checks an RDB file or a running server, prints the findings, and returns the exit code.
+    ///
+    /// @param arguments the command-line arguments after [#SWITCH]
     public static int run(List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
         if (arguments.isEmpty()) {
             err.println(USAGE);

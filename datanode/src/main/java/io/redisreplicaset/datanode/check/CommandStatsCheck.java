@@ -12,6 +12,8 @@ final class CommandStatsCheck {
 
     private CommandStatsCheck() {}
 
+    /// Adds a finding for each unsupported command in the statistics.
+    ///
     /// @param info the reply to `INFO commandstats`
     static void run(String info, Findings findings) {
         CommandTable table = AllCommands.table();

@@ -21,6 +21,8 @@ final class SnapshotCheck implements RdbVisitor {
         this.libraries = new LibraryCheck(findings);
     }
 
+    /// Parses the whole RDB, and adds what is unsupported to `findings`.
+    ///
     /// @return the number of keys of a supported type
     /// @throws RdbFormatException if the RDB cannot be read to its end
     static long run(InputStream in, Findings findings) throws IOException, RdbFormatException {

@@ -84,7 +84,7 @@ final class SourceClient implements AutoCloseable {
         return reply;
     }
 
-    /// @return the first line of the reply
+    /// Sends a command, and returns the first line of the reply.
     private String call(List<String> command) throws IOException {
         RespWriter request = new RespWriter();
         request.array(command.size());

@@ -23,6 +23,8 @@ final class SourceUrl {
 
     private SourceUrl() {}
 
+    /// Parses a `redis://` or `rediss://` URL and its options into connection settings.
+    ///
     /// @throws IllegalArgumentException for invalid arguments; the message omits the URL, which may hold a password
     static SourceAccess parse(String url, List<String> options, Map<String, String> environment) throws IOException {
         var parts = URL.matcher(url);

@@ -35,6 +35,8 @@ public final class AccessControl {
         /// The file's path, for error messages.
         String path();
 
+        /// Reads the ACL file's contents.
+        ///
         /// @throws IOException whose message gives only the reason, without the path
         byte[] read() throws IOException;
 
@@ -80,7 +82,7 @@ public final class AccessControl {
         return HexFormat.of().formatHex(bytes).substring(0, (bits + 3) / 4);
     }
 
-    // ------------------------------------------------------------------ authentication
+    // ---- Authenticating clients
 
     /// Whether clients must authenticate before they can run commands.
     public boolean needsLogin() {
@@ -103,7 +105,7 @@ public final class AccessControl {
         logDenial(in.client(), "auth", contextOf(in.client()), RuleText.of(in.bytes(0)), user);
     }
 
-    // ------------------------------------------------------------------ checks
+    // ---- Checking permissions, and logging denials
 
     /// The ACL check before every command. For an unrestricted user it tests a single flag.
     ///
@@ -205,7 +207,7 @@ public final class AccessControl {
                 settings.getLong(Directives.ACL_LOG_MAX_LENGTH));
     }
 
-    // ------------------------------------------------------------------ files
+    // ---- Loading and saving users: the ACL file and the config file
 
     /// Stores users in this ACL file from now on, instead of in the configuration file.
     public void useFile(UserFile wanted) {

@@ -80,7 +80,7 @@ public final class CommandBuilder {
         return same.complexity(manual.complexity()).arguments(manual.syntax());
     }
 
-    // ------------------------------------------------------------------ execution metadata
+    // ---- Declaring the command's flags, keys, channels and ACL categories
 
     public CommandBuilder flags(CommandFlag... all) {
         for (CommandFlag flag : all) {
@@ -109,6 +109,8 @@ public final class CommandBuilder {
         return keys(at, at, use);
     }
 
+    /// Declares the arguments from `first` to `last` as keys.
+    ///
     /// @param last the index of the last key; negative counts from the end
     public CommandBuilder keys(int first, int last, KeyUse use) {
         return keys(new KeySpec.Range(first, last, 1, use));
@@ -170,7 +172,7 @@ public final class CommandBuilder {
         return this;
     }
 
-    // ------------------------------------------------------------------ documentation
+    // ---- Documenting the command for COMMAND and HELP
 
     /// Sets the argument syntax for COMMAND DOCS.
     ///
@@ -216,7 +218,7 @@ public final class CommandBuilder {
         return this;
     }
 
-    // ------------------------------------------------------------------ building
+    // ---- Adding subcommands, and building the command
 
     /// HELP lists subcommands in the order of these calls.
     public CommandBuilder sub(CommandBuilder subcommand, CommandHandler handler) {

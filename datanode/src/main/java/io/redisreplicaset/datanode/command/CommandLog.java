@@ -18,6 +18,8 @@ public final class CommandLog {
     private static final int ENTRY_BYTES = 192;
     private static final int ARGUMENT_BYTES = 32;
 
+    /// One command that reached the log's threshold.
+    ///
     /// @param amount microseconds or bytes, depending on the log
     /// @param arguments truncated as in Redis
     public record LoggedCommand(
@@ -35,6 +37,8 @@ public final class CommandLog {
         this.maxHeapBytes = maxHeapBytes;
     }
 
+    /// Sets the duration or size from which commands are logged.
+    ///
     /// @param amount the smallest amount that is logged; negative to log nothing
     public void threshold(long amount) {
         threshold = amount < 0 ? Long.MAX_VALUE : amount;

@@ -185,7 +185,7 @@ public final class Invocation {
         isOfScripts = true;
     }
 
-    // ------------------------------------------------------------------ arguments
+    // ---- Reading the request's arguments
 
     public int count() {
         return request.count();
@@ -206,6 +206,8 @@ public final class Invocation {
         return request.losslessText(index);
     }
 
+    /// Checks that the argument at `index` is within the length limit for text.
+    ///
     /// @throws ErrorReply the argument is too long to be read as text
     public void requireText(int index) {
         if (request.length(index) > Request.MAX_TEXT_BYTES) {
@@ -218,6 +220,8 @@ public final class Invocation {
         return request.is(index, lowerCaseWord);
     }
 
+    /// Parses the argument at `index` as an integer.
+    ///
     /// @throws ErrorReply if the argument is not an integer
     public long longArgument(int index) {
         if (!request.isLong(index)) {
@@ -226,6 +230,8 @@ public final class Invocation {
         return request.asLong(index);
     }
 
+    /// Parses the argument at `index` as an integer within a range.
+    ///
     /// @throws ErrorReply with `errorText` as its text, if the argument is not an integer from `min` to `max`
     public long longArgument(int index, long min, long max, String errorText) {
         if (!request.isLong(index) || request.asLong(index) < min || request.asLong(index) > max) {
@@ -234,7 +240,7 @@ public final class Invocation {
         return request.asLong(index);
     }
 
-    // ------------------------------------------------------------------ keys and their values
+    // ---- Looking up, storing and deleting keys
 
     /// Looks up a key for reading; null if missing or expired. Updates LRU/LFU and counts a hit or miss.
     public @Nullable StoredKey lookupRead(int keyIndex) {
@@ -440,7 +446,7 @@ public final class Invocation {
         }
     }
 
-    // ------------------------------------------------------------------ blocking
+    // ---- Blocking the client on keys, and parsing timeouts
 
     /// Whether a blocking command such as BLPOP should check this key for data. The first run checks every key.
     /// After the client is woken, only the key that woke it is checked.
@@ -489,7 +495,7 @@ public final class Invocation {
         return BlockingArguments.nanosOfSeconds(this, index);
     }
 
-    // ------------------------------------------------------------------ effects
+    // ---- Recording what the command changed, and what to propagate
 
     /// Marks an argument as a password, so that it is redacted wherever the command is shown.
     public void secret(int index) {

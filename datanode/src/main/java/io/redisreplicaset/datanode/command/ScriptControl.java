@@ -17,6 +17,8 @@ public interface ScriptControl {
 
     ScriptCache cache();
 
+    /// Compiles a script from its source.
+    ///
     /// @throws ErrorReply if the source is not a valid script
     Script read(byte[] source);
 

@@ -13,6 +13,8 @@ public record BytesOrPercent(long bytes, int percent) {
         return bytes == 0 && percent == 0;
     }
 
+    /// Returns this amount in bytes, converting a percentage if necessary.
+    ///
     /// @param totalBytes the total that the percentage applies to
     public long bytesOf(long totalBytes) {
         return percent == 0 ? bytes : (long) (totalBytes / 100.0 * percent);

@@ -21,6 +21,8 @@ public final class ConfigErrors {
         add(String.valueOf(error.getMessage()));
     }
 
+    /// Fails if any configuration error was collected.
+    ///
     /// @throws ConfigException lists the errors, one per line
     public void throwIfAny() throws ConfigException {
         if (count == 1) {

@@ -17,6 +17,8 @@ public final class ConfigRewriter {
 
     private ConfigRewriter() {}
 
+    /// Updates the config file's lines to match the current settings.
+    ///
     /// @param old the current lines of the config file
     /// @return the rewritten lines
     /// @throws ConfigException the current lines cannot be parsed

@@ -106,6 +106,8 @@ public final class MemberSettings {
         checkBounds(directive, wanted, defaultMaxBytes);
     }
 
+    /// Checks that clients may change the directive with CONFIG SET.
+    ///
     /// @throws ConfigException if clients may never change this directive in a replica set. The message suggests an
     ///     alternative
     public void requireChangeable(Directive<?> directive) throws ConfigException {

@@ -10,6 +10,8 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
     static final OutputLimits DEFAULT =
             new OutputLimits(new Limit(0, 0, 0), new Limit(256 * MB, 64 * MB, 60), new Limit(32 * MB, 8 * MB, 60));
 
+    /// The output buffer limits of one client class.
+    ///
     /// @param hardBytes the output size at which the client is disconnected immediately; 0 for no limit
     /// @param softBytes the output size that the client may exceed for at most `softSeconds`; 0 for no limit
     public record Limit(long hardBytes, long softBytes, long softSeconds) {}

@@ -18,7 +18,10 @@ public record Profile(
         long serial, Map<Directive<?>, String> config, Map<String, List<String>> users, List<String> setPasswords) {
     public static final Profile NONE = new Profile(0, Map.of(), Map.of(), List.of());
 
-    /// @throws ConfigException the text is truncated or malformed, or names a directive that cannot change at runtime
+    /// Parses the settings, users and passwords from their text form.
+    ///
+    /// @throws ConfigException the text is truncated or malformed, or names a directive that cannot change at
+    ///     runtime
     public static Profile parse(String text) throws ConfigException {
         if (!text.endsWith("\nend\n")) {
             throw new ConfigException("the profile is truncated: expected 'end' as its last line");

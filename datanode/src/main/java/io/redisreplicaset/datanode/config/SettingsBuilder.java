@@ -20,6 +20,8 @@ public final class SettingsBuilder {
     private final Map<String, String> renamedCommands = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
+    /// Applies one configuration line.
+    ///
     /// @throws ConfigException the line is invalid; the message gives its location, its text and the reason
     public void add(ConfigText.Line line) throws ConfigException {
         if (line.isUser() && !line.arguments().isEmpty()) {

@@ -194,6 +194,8 @@ public interface ValueType<T> {
         return value;
     }
 
+    /// Parses a memory size, such as `100mb`, into bytes.
+    ///
     /// @throws ConfigException the text is not a valid byte count
     static long bytes(String word) throws ConfigException {
         String lower = Ascii.lowerCase(word);

@@ -43,6 +43,8 @@ public final class ConfigChanges implements ConfigControl {
 
     /// A callback that applies a directive's current value.
     public interface Reaction {
+        /// Applies a setting's new value.
+        ///
         /// @throws ConfigException the value cannot be applied: CONFIG SET rolls back, or startup fails
         void changed() throws ConfigException;
     }

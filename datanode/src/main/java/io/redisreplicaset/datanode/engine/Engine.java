@@ -254,6 +254,8 @@ public final class Engine {
         return writer;
     }
 
+    /// Sets the callback that serves other clients during a long script.
+    ///
     /// @param serving handles network I/O for other clients. It is called periodically while a long script runs
     public void onScriptYield(Runnable serving) {
         connections = serving;

@@ -30,6 +30,8 @@ public final class AccessClock {
         this.random = random;
     }
 
+    /// Selects LRU or LFU tracking, and applies the LFU settings.
+    ///
     /// @param usesLfu true for LFU, false for LRU
     /// @param itsLogFactor `lfu-log-factor`
     /// @param itsDecayMinutes `lfu-decay-time`; 0 for no decay

@@ -30,6 +30,8 @@ public enum EvictionPolicy {
         this.measure = measure;
     }
 
+    /// Parses a `maxmemory-policy` value.
+    ///
     /// @param word as in a configuration, for example `allkeys-lru`
     public static EvictionPolicy of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));

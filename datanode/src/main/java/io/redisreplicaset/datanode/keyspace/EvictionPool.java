@@ -12,6 +12,8 @@ public final class EvictionPool {
     /// A key to evict, and its database.
     public record Victim(Database database, StoredKey key) {}
 
+    /// A sampled key that may be evicted.
+    ///
     /// @param rank higher ranks are evicted first
     private record Candidate(long rank, KeyHandle key) {}
 
@@ -34,6 +36,8 @@ public final class EvictionPool {
         count = 0;
     }
 
+    /// Picks the next key to evict under the given policy.
+    ///
     /// @param samples how many keys to sample per database
     /// @return the key to evict; null if none is eligible
     public @Nullable Victim next(EvictionPolicy policy, int samples) {

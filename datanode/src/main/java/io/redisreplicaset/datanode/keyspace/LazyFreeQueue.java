@@ -13,6 +13,8 @@ final class LazyFreeQueue {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private long freed;
 
+    /// A flushed database that is waiting to be freed.
+    ///
     /// @param keys the number of keys when the database was flushed
     private record Waiting(Contents database, long keys) {}
 

@@ -31,6 +31,8 @@ public final class CFunction {
     private static final ThreadLocal<MemorySegment> STATE =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(CALL_STATE));
 
+    /// The return value and `errno` of a libc call.
+    ///
     /// @param errno meaningful only if the call failed
     public record Result(long asLong, int errno) {
         /// The result of a function that returns an `int`; the upper 32 bits are undefined.

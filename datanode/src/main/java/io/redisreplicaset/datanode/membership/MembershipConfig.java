@@ -49,6 +49,8 @@ public record MembershipConfig(
                 : Optional.of(new Refused("WRONGSET This node belongs to set '" + setId + "'"));
     }
 
+    /// Checks that a set ID matches the one configured on this node.
+    ///
     /// @throws IllegalArgumentException if the ID is that of another replica set
     void requireOwn(String otherSetId, String what) {
         if (!otherSetId.equals(setId)) {

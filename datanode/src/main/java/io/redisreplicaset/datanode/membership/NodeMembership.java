@@ -85,7 +85,7 @@ public final class NodeMembership {
         return source;
     }
 
-    // ------------------------------------------------------------------ heartbeats
+    // ---- Exchanging heartbeats, and reacting to a peer's later epoch
 
     /// Handles a peer's `REPLICASET HEARTBEAT`. The caller must execute the returned actions, then reply with
     /// [#heartbeatAnswer()].
@@ -139,7 +139,7 @@ public final class NodeMembership {
         return effects;
     }
 
-    // ------------------------------------------------------------------ long commands
+    // ---- Handling long commands that block the main thread
 
     /// Records that the main thread was too busy to exchange heartbeats for `absentNanos`, so that peers are not
     /// blamed for the silence.
@@ -181,7 +181,7 @@ public final class NodeMembership {
         return node.isMaster() && node.history.voters().size() > 1 ? depose(nowNanos) : List.of();
     }
 
-    // ------------------------------------------------------------------ clients
+    // ---- Deciding whether to serve, hold or forward client requests
 
     /// The time until which this node may execute writes. Each write just compares the clock with this value, and
     /// calls the slower [#writeVerdict] only once it has passed.
@@ -250,7 +250,7 @@ public final class NodeMembership {
         return isOrWasMaster() ? node.mastership.announceableOffset() : node.upstreamCommitOffset;
     }
 
-    // ------------------------------------------------------------------ a master's stream and replicas
+    // ---- Tracking a master's replication stream and its replicas' acks
 
     /// Called once the entry that announces this node as master is in the replication stream, ending at
     /// `endOffset`. The node may then accept writes. See [Effect.AppendMarker].
@@ -296,7 +296,7 @@ public final class NodeMembership {
                 node.history.epoch(), node.history.rootEpoch(), node.history.offset(), asking, requestedOffset);
     }
 
-    // ------------------------------------------------------------------ timers, disk, shutdown
+    // ---- Handling timers, completed disk writes and shutdown
 
     /// Called once `written` has been fsynced to `node.meta`.
     public List<Effect> persisted(NodeMeta written, long nowNanos) {
@@ -392,7 +392,7 @@ public final class NodeMembership {
         return List.copyOf(effects);
     }
 
-    // ------------------------------------------------------------------ state
+    // ---- Reporting this node's role and status
 
     public Role role() {
         return node.role();

@@ -36,6 +36,8 @@ final class NodeMetaText {
 
     private NodeMetaText() {}
 
+    /// Formats the node's election state as the text of `node.meta`.
+    ///
     /// @param write the sequence number, starting at 1; higher is newer
     static String render(long write, NodeMeta meta) {
         StringBuilder text = new StringBuilder(256);

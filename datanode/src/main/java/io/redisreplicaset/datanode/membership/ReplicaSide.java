@@ -17,7 +17,7 @@ public final class ReplicaSide {
         this.node = node;
     }
 
-    // ------------------------------------------------------------------ the link
+    // ---- Handshaking with the upstream, and acknowledging its writes
 
     /// Builds the arguments of `REPLCONF replicaset`, with which this replica identifies itself before PSYNC.
     public ReplicaHello hello(boolean holdsData) {
@@ -64,7 +64,7 @@ public final class ReplicaSide {
                 : Optional.empty();
     }
 
-    // ------------------------------------------------------------------ the stream
+    // ---- Tracking offsets and epoch markers in the replication stream
 
     /// Records that this replica has applied the replication stream up to `endOffset`.
     public List<Effect> applied(long endOffset) {
@@ -107,7 +107,7 @@ public final class ReplicaSide {
         return effects;
     }
 
-    // ------------------------------------------------------------------ full sync
+    // ---- Deciding whether a full sync may replace this node's data
 
     /// Whether this replica must keep its old data until a full sync has completed, because a failover may need
     /// that data. If not, the caller may drop the data first and call [#historyDiscarded].

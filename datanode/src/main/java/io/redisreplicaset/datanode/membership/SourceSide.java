@@ -66,7 +66,7 @@ public final class SourceSide {
         return node.mastership.isPaused();
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Handling commands that begin or end an import, or yield writes
 
     /// Returns an error unless this node is the master of the given replica set and epoch.
     public Optional<Refused> refusal(String setId, long epoch) {
@@ -135,7 +135,7 @@ public final class SourceSide {
         return new Accepted(hasYielded ? List.of() : enter(SourceStage.YIELDED, Optional.empty()));
     }
 
-    // ------------------------------------------------------------------ events from the link to the source
+    // ---- Handling events from the replication link to the external server
 
     /// Tells the replicas that the import has reached `position` in the external server's replication stream. The
     /// message also serves as a keepalive.

@@ -285,6 +285,8 @@ public class Memory implements DataReader, AutoCloseable {
         return guard.affords(bytes);
     }
 
+    /// Checks that the data set may grow by `bytes`.
+    ///
     /// @throws MemoryRefusedException if growing by `bytes` would exceed the memory limit
     public final void requireAffordable(long bytes) {
         if (!affords(bytes)) {

@@ -80,6 +80,8 @@ public final class ReplicationStream implements ByteSink {
         return offset;
     }
 
+    /// Sets the listener for changes of the replication offset.
+    ///
     /// @param listener gets the offset now and after every change, before a replica can be sent the new bytes
     public void onOffset(LongConsumer listener) {
         offsetListener = listener;

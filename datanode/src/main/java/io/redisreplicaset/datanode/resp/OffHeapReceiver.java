@@ -50,7 +50,7 @@ final class OffHeapReceiver {
         receive(buffer, from, to);
     }
 
-    /// @return how many of the bytes belonged to the current argument
+    /// Consumes input for the current argument, and returns how many of the bytes belonged to that argument.
     int receive(byte[] bytes, int from, int to) {
         int count = Math.min(missingBytes, to - from);
         if (unfilledBytes() > 0) {

@@ -69,7 +69,7 @@ public final class RespWriter {
         this.replyLimitBytes = maxBytes;
     }
 
-    /// @param version 2 or 3
+    /// Selects the RESP version for the following replies: 2 or 3.
     public void protocol(int version) {
         protocol = version;
     }
@@ -96,6 +96,8 @@ public final class RespWriter {
         }
     }
 
+    /// Checks that `bytes` more fit within the reply size limit.
+    ///
     /// @throws RespOverflowException the reply would be too large with `bytes` more
     private void requireWithinLimit(long bytes) {
         if (totalBytes() + bytes > replyLimitBytes) {
@@ -385,6 +387,8 @@ public final class RespWriter {
         }
     }
 
+    /// Writes a floating-point number: a double in RESP3, a bulk string in RESP2.
+    ///
     /// @param text the number as Redis writes it, for example `3.1415926535900001`
     public void decimal(String text) {
         if (protocol == 3) {

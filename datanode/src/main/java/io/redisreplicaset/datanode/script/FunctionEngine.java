@@ -90,7 +90,7 @@ public final class FunctionEngine {
         return ownBytes;
     }
 
-    // ------------------------------------------------------------------ loading
+    // ---- Compiling a library, and registering its functions
 
     /// Loads a library and adds it to `libraries`.
     ///
@@ -162,7 +162,7 @@ public final class FunctionEngine {
         }
     }
 
-    // ------------------------------------------------------------------ calling
+    // ---- Calling a registered function
 
     /// Calls a function and writes its result to `reply`.
     ///

@@ -92,7 +92,7 @@ public final class FunctionLibraries {
         }
     }
 
-    /// @return whether there was a library of this name
+    /// Removes a library and its functions, and returns whether the library existed.
     public boolean remove(String name) {
         FunctionLibrary removed = libraries.remove(name);
         if (removed == null) {

@@ -17,6 +17,8 @@ record LibraryShebang(String name, byte[] body) {
     private static final String WRONG_NAME = "ERR Library names can only contain letters, numbers, or underscores(_)"
             + " and must be at least one character long";
 
+    /// Parses the shebang line of a library's source.
+    ///
     /// @throws ScriptFailure if the shebang is missing or invalid
     static LibraryShebang of(byte[] source) {
         if (source.length < BEGINNING.length() || source[0] != '#' || source[1] != '!') {

@@ -108,7 +108,7 @@ final class RedisLibrary {
         return present;
     }
 
-    // ------------------------------------------------------------------ errors
+    // ---- Building and raising Lua errors
 
     /// Creates a Lua error table, `{err=text}`.
     static LuaTable error(Meter meter, String text, boolean isCounted) {
@@ -142,7 +142,7 @@ final class RedisLibrary {
                         : error(call.meter(), "ERR " + shown(call.get(1)), false));
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Running Redis commands: redis.call and redis.pcall
 
     private LuaValue run(Call call, boolean raises) {
         LuaValue result;
@@ -162,6 +162,8 @@ final class RedisLibrary {
         return result;
     }
 
+    /// Converts a Lua call's arguments to a Redis request.
+    ///
     /// @throws ScriptFailure if the arguments are missing or have invalid types
     private static Request request(Call call) {
         if (call.count() == 0) {
@@ -209,7 +211,7 @@ final class RedisLibrary {
         }
     }
 
-    // ------------------------------------------------------------------ replies
+    // ---- Script helpers: redis.error_reply, status_reply and sha1hex
 
     private static LuaValue[] errorReply(Call call) {
         if (call.count() != 1 || !(call.get(1) instanceof LuaString text)) {
@@ -246,7 +248,7 @@ final class RedisLibrary {
         return Call.result(ScriptEngine.digest(text == null ? new byte[0] : text.bytes()));
     }
 
-    // ------------------------------------------------------------------ settings of the script
+    // ---- Script settings and logging: redis.setresp, set_repl and log
 
     private LuaValue[] setProtocol(Call call) {
         if (call.count() != 1) {

@@ -25,6 +25,8 @@ final class Registration {
         this.calledAs = calledAs;
     }
 
+    /// Registers the function that a `redis.register_function` call describes.
+    ///
     /// @param functions the library's functions by lower-case name, to which the new one is added
     /// @throws ScriptFailure if the arguments are invalid
     void register(Call call, Map<String, LibraryFunction> functions) {

@@ -41,7 +41,7 @@ final class Sandbox {
         return redis;
     }
 
-    // ------------------------------------------------------------------ restrictions
+    // ---- Making globals read-only, and rejecting undefined ones
 
     /// Makes the Lua table raise an error, instead of returning nil, when a script reads a key that does not exist.
     void guard(LuaTable table) {
@@ -81,7 +81,7 @@ final class Sandbox {
         }
     }
 
-    // ------------------------------------------------------------------ running
+    // ---- Running a script, and reporting its errors
 
     /// Runs a script or function and writes its result to `reply`.
     ///

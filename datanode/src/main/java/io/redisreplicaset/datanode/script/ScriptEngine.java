@@ -63,6 +63,8 @@ public final class ScriptEngine {
         }
     }
 
+    /// Compiles a script, and parses its shebang line, if any.
+    ///
     /// @throws ScriptFailure if the source does not compile
     public Script read(byte[] source) {
         Shebang shebang = Shebang.of(source);

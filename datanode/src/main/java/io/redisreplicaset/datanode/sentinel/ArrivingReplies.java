@@ -28,6 +28,8 @@ public final class ArrivingReplies {
     private final Map<Long, ReplyParser> unfinished = new HashMap<>();
     private final Set<Long> large = new HashSet<>();
 
+    /// Parses the bytes just received on one connection.
+    ///
     /// @return the replies that these bytes complete
     /// @throws RespProtocolException if the connection must be closed; its buffered input is already discarded
     public List<RespValue> read(long connection, byte[] bytes) {

@@ -22,6 +22,8 @@ final class Failover {
 
     private record Ordering(Server chosen) implements Stage {}
 
+    /// The stage that waits for the chosen replica to report `role:master`.
+    ///
     /// @param connection the connection on which SLAVEOF NO ONE was sent
     private record Awaiting(Server chosen, long connection) implements Stage {}
 

@@ -30,7 +30,7 @@ final class HostNames {
         return pendingLookups.contains(host);
     }
 
-    /// @return whether this result added a new hostname to the cache
+    /// Records a DNS lookup's result, and returns whether a new hostname was added to the cache.
     boolean answered(String host, Optional<String> ip) {
         pendingLookups.remove(host);
         boolean isNew = ip.isPresent() && ipByName.put(host, ip.get()) == null;

@@ -98,6 +98,8 @@ final class LeaderElection {
         }
     }
 
+    /// Records another Sentinel's reply to IS-MASTER-DOWN-BY-ADDR, including any vote.
+    ///
     /// @param about the master that the query concerned, so that a late reply about a former master is ignored
     private void answered(Peer peer, Server about, RespValue reply) {
         if (about.isMaster()

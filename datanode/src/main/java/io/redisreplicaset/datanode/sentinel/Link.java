@@ -51,6 +51,8 @@ final class Link {
         this.listener = listener;
     }
 
+    /// Starts connecting if there is no connection and an attempt is due.
+    ///
     /// @param pauseMillis the minimum interval between connection attempts
     void keepOpen(long pauseMillis) {
         if (connection != NONE || self.since(triedAt) < pauseMillis) {

@@ -142,7 +142,7 @@ final class MonitoredMaster {
         }
     }
 
-    /// @return whether the replica was added; false if it is already known or the list is full
+    /// Adds a replica and returns true, or returns false if the replica is already known or the list is full.
     boolean addReplica(Address address) {
         return servers().noneMatch(server -> server.isAt(address))
                 && ensureReplicaSlot()

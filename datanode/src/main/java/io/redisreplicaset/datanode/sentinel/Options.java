@@ -10,6 +10,8 @@ import java.util.Map;
 final class Options {
     private final Map<Option, String> given = new EnumMap<>(Option.class);
 
+    /// Sets an option, or unsets the option if the value is empty.
+    ///
     /// @param value must already be validated for this option
     void set(Option option, String value) {
         if (value.isEmpty()) {

@@ -28,6 +28,8 @@ final class ReplicaReconfiguration {
         this.promoted = promoted;
     }
 
+    /// Checks each replica's progress, and reconfigures more replicas as `parallel-syncs` allows.
+    ///
     /// @return whether every replica that is not down has finished
     boolean advance() {
         unfinished().forEach(this::observe);

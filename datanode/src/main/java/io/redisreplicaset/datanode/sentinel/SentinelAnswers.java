@@ -6,6 +6,8 @@ import java.util.Map;
 
 /// Handles requests on a Sentinel port, for a real Sentinel or for a replica set member that emulates one.
 public interface SentinelAnswers {
+    /// Runs a SENTINEL subcommand, and returns its reply.
+    ///
     /// @param arguments the arguments after the subcommand, already checked against its arity
     RespValue answer(Subcommand subcommand, List<String> arguments);
 

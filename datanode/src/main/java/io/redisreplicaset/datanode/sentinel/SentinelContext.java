@@ -92,6 +92,8 @@ final class SentinelContext {
         return ++lastNumber;
     }
 
+    /// Returns the monitored master with this name.
+    ///
     /// @throws SentinelException if no master has this name
     MonitoredMaster group(String name) {
         return Optional.ofNullable(groups.get(name)).orElseThrow(SentinelException::noSuchMaster);
@@ -137,7 +139,7 @@ final class SentinelContext {
         isUnsaved = true;
     }
 
-    /// @return whether the config file was saved
+    /// Saves this Sentinel's state to its config file, and returns whether the save succeeded.
     boolean save() {
         isUnsaved = !disk.save(SentinelFile.linesOf(this));
         saveFailedAt = isUnsaved ? now : NEVER;

@@ -22,6 +22,8 @@ public final class SentinelEmulation implements SentinelAnswers {
             new RespValue.Failure("ERR This port supports only Sentinel discovery commands: the replica set elects "
                     + "its master with its own protocol");
 
+    /// The settings from which the emulated Sentinel builds its replies.
+    ///
     /// @param name the master name that clients use
     /// @param portDistance the Sentinel port minus the data port; the same on all nodes of a replica set
     public record Facts(String name, int portDistance, long downAfterMillis) {}

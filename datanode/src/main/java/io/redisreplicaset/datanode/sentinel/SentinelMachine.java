@@ -15,6 +15,8 @@ public final class SentinelMachine implements SentinelAnswers {
     /// The interval of the periodic pass over all monitored masters. State changes are processed immediately.
     private static final long ROUND_MILLIS = 100;
 
+    /// This Sentinel's own id, port and password.
+    ///
     /// @param freshId 40 hex digits, used if the config file has no id yet
     /// @param password this Sentinel's `requirepass`; empty for none
     public record Identity(String freshId, int port, String password) {}
@@ -27,6 +29,8 @@ public final class SentinelMachine implements SentinelAnswers {
     /// triggers TILT. This includes one slow iteration, because no PING replies are read during it.
     private long lastActiveAt = SentinelContext.NEVER;
 
+    /// Restores a Sentinel's state from its configuration.
+    ///
     /// @param lines the `sentinel` directives of the configuration
     /// @throws ConfigException naming the invalid line and the reason
     public SentinelMachine(
@@ -42,7 +46,7 @@ public final class SentinelMachine implements SentinelAnswers {
         return self.id;
     }
 
-    /// @return whether the Sentinel's state was saved to disk
+    /// Saves the Sentinel's state to disk, and returns whether the save succeeded.
     public boolean save() {
         return self.save();
     }
@@ -89,6 +93,8 @@ public final class SentinelMachine implements SentinelAnswers {
         return self.hasPendingWork() ? self.now : Math.max(self.now, roundAt + ROUND_MILLIS);
     }
 
+    /// Handles a newly established outgoing connection.
+    ///
     /// @param localIp the local IP address of the connection
     public void connected(long connection, String localIp) {
         link(connection).ifPresent(link -> link.connected(localIp));
@@ -107,6 +113,8 @@ public final class SentinelMachine implements SentinelAnswers {
         return Optional.ofNullable(self.linksByConnection.get(connection));
     }
 
+    /// Handles the result of a DNS lookup.
+    ///
     /// @param ip empty if the hostname did not resolve
     public void resolved(String host, Optional<String> ip) {
         if (self.names.answered(host, ip)) {
@@ -129,6 +137,8 @@ public final class SentinelMachine implements SentinelAnswers {
         self.scripts.started(job, pid);
     }
 
+    /// Handles the exit of a script that this Sentinel started.
+    ///
     /// @param code the shell-style exit code: 128 plus the signal number if a signal killed the script
     public void scriptEnded(long job, int code) {
         self.scripts.ended(job, code);

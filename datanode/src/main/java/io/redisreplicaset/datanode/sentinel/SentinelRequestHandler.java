@@ -16,6 +16,8 @@ final class SentinelRequestHandler {
         this.tuning = new SentinelConfigCommands(self);
     }
 
+    /// Runs a SENTINEL subcommand, and returns its reply.
+    ///
     /// @throws SentinelException if the request is rejected; nothing has changed
     RespValue answer(Subcommand subcommand, List<String> arguments) {
         String name = arguments.isEmpty() ? "" : arguments.getFirst();
@@ -78,6 +80,8 @@ final class SentinelRequestHandler {
                 : Fields.array(new RespValue.Int(self.since(server.reportedAt)), Fields.bulk(server.info));
     }
 
+    /// Answers IS-MASTER-DOWN-BY-ADDR, which may also request this Sentinel's vote.
+    ///
     /// @param words host, port, epoch, and the id of a candidate or `*`
     private RespValue isMasterDownByAddr(List<String> words) {
         long epoch = Fields.natural(words.get(2));

@@ -72,6 +72,8 @@ record CommandLine(
         return words.contains(SENTINEL) ? SENTINEL_USAGE : USAGE;
     }
 
+    /// Parses the command line, and loads any config file named there.
+    ///
     /// @throws ConfigException names the invalid line or argument, the expected value and the actual one
     static CommandLine parse(List<String> words) throws ConfigException {
         SettingsBuilder builder = new SettingsBuilder();

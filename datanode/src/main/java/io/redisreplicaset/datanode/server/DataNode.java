@@ -318,6 +318,8 @@ final class DataNode {
         log.log(NodeLog.Level.NOTICE, "Server initialized");
     }
 
+    /// Applies the `rename-command` directives to the command table.
+    ///
     /// @param renamed maps old command names to new ones; an empty new name disables the command
     private static CommandTable rename(CommandTable table, Map<String, String> renamed) throws ConfigException {
         for (Map.Entry<String, String> each : renamed.entrySet()) {

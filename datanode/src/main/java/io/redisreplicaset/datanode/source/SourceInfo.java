@@ -43,6 +43,8 @@ public record SourceInfo(
         PASS_FENCE
     }
 
+    /// Parses the external server's INFO reply.
+    ///
     /// @throws IllegalArgumentException the text has no valid replication id and offset
     public static SourceInfo parse(String text) {
         Map<String, String> fields = new HashMap<>();

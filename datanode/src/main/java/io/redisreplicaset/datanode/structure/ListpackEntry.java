@@ -46,7 +46,7 @@ final class ListpackEntry {
         return at + length + backLength(to, at + length, length);
     }
 
-    /// @return the size of the string entry's header in bytes
+    /// Encodes a string entry's header, and returns the header's size in bytes.
     private static int encodeHead(int length, byte[] to, int at) {
         if (length < 64) {
             to[at] = (byte) (SMALL_STRING | length);
@@ -62,7 +62,7 @@ final class ListpackEntry {
         return 5;
     }
 
-    /// @return the encoded size in bytes
+    /// Encodes an integer in its smallest listpack form, and returns the encoded size in bytes.
     private static int encodeNumber(long number, byte[] to, int at) {
         if (number >= 0 && number <= 127) {
             to[at] = (byte) number;

@@ -40,7 +40,7 @@ public final class SamplingIndex {
         this.header = memory.at(root);
     }
 
-    /// @return the reference of a new, empty index
+    /// Allocates an empty index, and returns its reference.
     public static int create(Memory memory) {
         int root = memory.allocate(HEADER_SIZE);
         memory.fill(memory.at(root), HEADER_SIZE, (byte) 0);

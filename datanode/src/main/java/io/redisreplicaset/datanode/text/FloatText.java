@@ -76,6 +76,8 @@ public final class FloatText {
         return number.precision() - number.scale() - 1;
     }
 
+    /// Formats a number in scientific notation, such as `1.5e+20`.
+    ///
     /// @param padsExponent whether the exponent gets at least two digits
     private static String scientific(BigDecimal number, boolean padsExponent) {
         int exponent = exponentOf(number);

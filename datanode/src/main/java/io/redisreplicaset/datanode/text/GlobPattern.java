@@ -19,6 +19,8 @@ public final class GlobPattern {
         return matches(pattern, text, 0, text.length, false);
     }
 
+    /// Returns whether the text matches the pattern, case-sensitively.
+    ///
     /// @param progress called periodically with the amount of work done, and may throw to abort a slow match. One
     ///     unit takes about as long as looking up one collection element
     public static boolean matches(byte[] pattern, byte[] text, LongConsumer progress) {
@@ -26,6 +28,8 @@ public final class GlobPattern {
         return matches(pattern, text, 0, text.length, false, progress);
     }
 
+    /// Returns whether a range of the text matches the pattern.
+    ///
     /// @param ignoreCase whether to compare ASCII letters case-insensitively
     public static boolean matches(byte[] pattern, byte[] text, int offset, int length, boolean ignoreCase) {
         return matches(pattern, text, offset, length, ignoreCase, _ -> {});

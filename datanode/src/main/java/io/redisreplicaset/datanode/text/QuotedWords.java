@@ -12,6 +12,8 @@ import java.util.List;
 public final class QuotedWords {
     private QuotedWords() {}
 
+    /// Splits a line into arguments, resolving quotes and escapes.
+    ///
     /// @throws IllegalArgumentException a quote is not closed
     public static List<String> split(String line) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
@@ -20,6 +22,8 @@ public final class QuotedWords {
                 .toList();
     }
 
+    /// Splits a range of bytes into arguments, resolving quotes and escapes.
+    ///
     /// @throws IllegalArgumentException a quote is not closed
     public static List<byte[]> split(byte[] buffer, int from, int end) {
         List<byte[]> words = new ArrayList<>();

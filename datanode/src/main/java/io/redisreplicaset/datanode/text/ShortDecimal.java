@@ -55,6 +55,8 @@ record ShortDecimal(long digits, int exponent) {
         }
     }
 
+    /// Finds a short decimal that parses back to `number`.
+    ///
     /// @param number finite and greater than 0
     static ShortDecimal of(double number) {
         int lastBitExponent = Math.max(Math.getExponent(number), Double.MIN_EXPONENT) - FRACTION_BITS;

@@ -31,8 +31,10 @@ final class PrivateKeys {
 
     private PrivateKeys() {}
 
-    /// @param password empty for none
-    /// @throws GeneralSecurityException there is no key, it can't be read, or it is another certificate's
+    /// Reads the private key that belongs to `certified` from PEM text.
+    ///
+    /// @param password decrypts the key; empty for none
+    /// @throws GeneralSecurityException the key is missing, unreadable, or another certificate's
     static PrivateKey read(String text, String password, PublicKey certified) throws GeneralSecurityException {
         Pem block = Pem.blocks(text).stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))

@@ -20,6 +20,8 @@ public final class HostResolver {
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
 
+    /// Resolves a host, and passes the address to `resolved`. An IP literal is passed immediately.
+    ///
     /// @param mainThread runs the callbacks
     /// @param failed receives the error message
     public static void resolve(

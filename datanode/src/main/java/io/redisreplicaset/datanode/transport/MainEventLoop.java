@@ -172,7 +172,7 @@ public final class MainEventLoop {
         }
     }
 
-    /// @return whether busy-polling found and processed any event
+    /// Polls briefly without sleeping, and returns whether any event was found and processed.
     private boolean busyPoll() {
         // Never busy-poll with io_uring. It reports completed writes as events, which would be mistaken for new
         // requests.

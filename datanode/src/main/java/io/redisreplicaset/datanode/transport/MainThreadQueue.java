@@ -25,6 +25,8 @@ public final class MainThreadQueue {
         this.wakeMainThread = wakeMainThread;
     }
 
+    /// Queues an event, and wakes the main thread if necessary.
+    ///
     /// @param itsBytes the size of the client input in the event
     public void put(Runnable event, int itsBytes) throws InterruptedException {
         if (add(event, itsBytes)) {

@@ -87,6 +87,8 @@ public enum ProxyFrame {
         private ProxyFrame kind = REPLIES;
         private int missing;
 
+        /// Splits received bytes into frames, and passes on their payloads.
+        ///
         /// @param parts receives payload chunks and must release them; called once for an empty frame
         /// @throws RespProtocolException the framing is invalid
         public void read(ByteBuf bytes, BiConsumer<ProxyFrame, ByteBuf> parts) {

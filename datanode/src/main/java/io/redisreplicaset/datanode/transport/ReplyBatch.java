@@ -16,6 +16,8 @@ public final class ReplyBatch {
 
     private final List<MainEventLoop.Unflushed> waiting = new ArrayList<>();
 
+    /// Adds a connection to the batch, or flushes the connection at once if its output is large.
+    ///
     /// @param bytes the size of the connection's pending output
     public void add(MainEventLoop.Unflushed connection, long bytes) {
         if (bytes > MAX_BYTES) {

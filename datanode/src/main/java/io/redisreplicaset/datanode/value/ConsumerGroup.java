@@ -32,7 +32,7 @@ public final class ConsumerGroup extends GroupReader {
         memory.putLong(at + READ, read);
     }
 
-    // ------------------------------------------------------------------ consumers
+    // ---- Finding, adding and removing consumers
 
     /// Returns the consumer with this name, or null.
     public @Nullable ConsumerReader consumer(byte[] name) {
@@ -81,7 +81,7 @@ public final class ConsumerGroup extends GroupReader {
         return new OptionalTree(memory, memory.at(consumer) + ConsumerReader.PENDING);
     }
 
-    // ------------------------------------------------------------------ pending entries (PEL)
+    // ---- Reading, assigning and acknowledging pending entries (PEL)
 
     /// Reserves memory for `entries` more pending entries, and returns whether that succeeded.
     public boolean reservePending(long entries) {
@@ -150,7 +150,7 @@ public final class ConsumerGroup extends GroupReader {
         forget(entry.record);
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the group
 
     void copyAll(GroupReader other) {
         delivered(other.lastId(), other.read());

@@ -108,7 +108,7 @@ final class ElementTable {
         table.remove(hash, table.slotOf(hash, record));
     }
 
-    /// @return whether the element existed
+    /// Removes and frees an element, and returns whether the element existed.
     boolean remove(byte[] element, int offset, int length) {
         int hash = table.hash(element, offset, length);
         long slot = table.find(hash, element, offset, length);

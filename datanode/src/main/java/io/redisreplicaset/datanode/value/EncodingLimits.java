@@ -25,6 +25,8 @@ public final class EncodingLimits {
     private long streamEntries = 100;
     private long streamBytes = 4096;
 
+    /// Sets the limits up to which a hash is a listpack.
+    ///
     /// @param entries `hash-max-listpack-entries`
     /// @param bytes `hash-max-listpack-value`
     public void hashes(long entries, long bytes) {
@@ -32,6 +34,8 @@ public final class EncodingLimits {
         hashBytes = bytes;
     }
 
+    /// Sets the limits up to which a set is an intset or a listpack.
+    ///
     /// @param numbers `set-max-intset-entries`
     /// @param entries `set-max-listpack-entries`
     /// @param bytes `set-max-listpack-value`
@@ -41,6 +45,8 @@ public final class EncodingLimits {
         setBytes = bytes;
     }
 
+    /// Sets the limits up to which a sorted set is a listpack.
+    ///
     /// @param entries `zset-max-listpack-entries`
     /// @param bytes `zset-max-listpack-value`
     public void sortedSets(long entries, long bytes) {
@@ -67,6 +73,8 @@ public final class EncodingLimits {
         return bytes >= aloneBytes;
     }
 
+    /// Sets the size limits of one stream node.
+    ///
     /// @param entries `stream-node-max-entries`; 0 for no limit
     /// @param bytes `stream-node-max-bytes`; 0 for the hard limit of 1 MiB
     public void streams(long entries, long bytes) {

@@ -43,7 +43,7 @@ final class ExpiringFields {
         this.memory = hash.memory;
     }
 
-    // ------------------------------------------------------------------ the root
+    // ---- Accessing the hash's root record, and its listpack, table and tree
 
     /// Returns the off-heap reference of the listpack or hash table that holds the hash's fields. Works on both
     /// live data and a snapshot.
@@ -98,7 +98,7 @@ final class ExpiringFields {
         return new OptionalTree(memory, memory.at(hash.root()) + TREE);
     }
 
-    // ------------------------------------------------------------------ encoding conversions
+    // ---- Converting the hash between encodings
 
     /// Converts an ordinary hash to the encoding that supports field TTLs.
     static void enableTtls(HashValue hash) {
@@ -164,7 +164,7 @@ final class ExpiringFields {
         listpack.free();
     }
 
-    // ------------------------------------------------------------------ expiry times
+    // ---- Reading and setting field TTLs, and removing expired fields
 
     /// The expiry time of the field at listpack offset `at`.
     static long timeAt(ListpackReader listpack, int at) {
@@ -295,7 +295,7 @@ final class ExpiringFields {
         revertIfNoTtls();
     }
 
-    // ------------------------------------------------------------------ fields
+    // ---- Finding, setting and removing fields
 
     long size() {
         return isListpack() ? listpack().size() / STRIDE : table().size();
@@ -387,7 +387,7 @@ final class ExpiringFields {
         revertIfNoTtls();
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the hash
 
     /// Copies this listpack-encoded hash.
     ///

@@ -65,7 +65,7 @@ public final class HashValue extends CollectionValue {
         return isListpack() ? listpack().size() / stride() : table().size();
     }
 
-    // ------------------------------------------------------------------ field TTLs
+    // ---- Reading and setting field TTLs, and removing expired fields
 
     /// Sets the current time for this view, which hides fields that expired before it.
     public HashValue asOf(long unixMillis) {
@@ -148,7 +148,7 @@ public final class HashValue extends CollectionValue {
         ExpiringFields.indexSlot(memory, root, indexSlot);
     }
 
-    // ------------------------------------------------------------------ fields
+    // ---- Reading and changing fields, and managing their memory
 
     /// Returns the field's value, or null if it is absent or expired.
     public byte @Nullable [] get(byte[] field, int offset, int length) {
@@ -236,7 +236,7 @@ public final class HashValue extends CollectionValue {
         updateRoot(Encoding.HASH, table.root());
     }
 
-    /// @return whether the field existed
+    /// Removes a field, and returns whether the field existed.
     public boolean remove(byte[] field, int offset, int length) {
         if (hasTtls()) {
             boolean isThere = time(field, offset, length) != NO_FIELD;

@@ -98,7 +98,7 @@ final class Intset {
         return -1 - low;
     }
 
-    /// @return whether the number was added
+    /// Adds a number unless already present, and returns whether the number was added.
     boolean add(long number) {
         int found = find(number);
         if (found >= 0) {
@@ -132,7 +132,7 @@ final class Intset {
         return memory.isFreeToWrite(start(), HEADER + (long) size * width());
     }
 
-    /// @return whether the number was present
+    /// Removes a number, and returns whether the number was present.
     boolean remove(long number) {
         int index = find(number);
         if (index < 0) {

@@ -23,7 +23,7 @@ public final class ListValue extends CollectionValue {
     /// Receives list elements.
     @FunctionalInterface
     public interface Visitor {
-        /// @return true to visit the next list element, false to stop
+        /// Visits one list element, and returns true to continue or false to stop.
         boolean element(long index, byte[] element);
     }
 
@@ -72,7 +72,7 @@ public final class ListValue extends CollectionValue {
                 && limits.packsInList(listpack.size() + 1L, (long) listpack.length() + length + ELEMENT_OVERHEAD);
     }
 
-    // ------------------------------------------------------------------ adding
+    // ---- Pushing and inserting list elements
 
     public void addFirst(byte[] element, int offset, int length) {
         insert(0, element, offset, length);
@@ -201,9 +201,9 @@ public final class ListValue extends CollectionValue {
         here.insertBefore(0, alone.reference(), 1);
     }
 
-    // ------------------------------------------------------------------ reading
+    // ---- Reading and iterating over list elements
 
-    /// @param index from 0 to [#size] - 1
+    /// Returns the element at `index`, which must be from 0 to [#size] - 1.
     public byte[] get(long index) {
         if (isListpack()) {
             Listpack listpack = listpack();
@@ -238,7 +238,7 @@ public final class ListValue extends CollectionValue {
 
     @FunctionalInterface
     private interface EntryVisitor {
-        /// @return true to visit the next list element, false to stop
+        /// Visits one element inside its listpack, and returns true to continue or false to stop.
         boolean element(long index, Listpack listpack, int at);
     }
 
@@ -276,7 +276,7 @@ public final class ListValue extends CollectionValue {
         }
     }
 
-    // ------------------------------------------------------------------ changing and removing
+    // ---- Replacing and removing list elements
 
     public void set(long index, byte[] element, int offset, int length) {
         if (isListpack()) {
@@ -353,7 +353,7 @@ public final class ListValue extends CollectionValue {
         }
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the list
 
     @Override
     public ListValue copy() {

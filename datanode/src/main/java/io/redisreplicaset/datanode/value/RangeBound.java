@@ -7,6 +7,8 @@ import java.util.Arrays;
 public sealed interface RangeBound {
     boolean isAfter(double score, byte[] member);
 
+    /// A range bound given by a score.
+    ///
     /// @param isAfterEqual whether the bound lies after the members with this score, rather than before them
     record OfScore(double score, boolean isAfterEqual) implements RangeBound {
         @Override

@@ -55,7 +55,7 @@ public final class SetValue extends CollectionValue {
         return contains(member, 0, member.length);
     }
 
-    /// @return whether the member is new
+    /// Adds a member, and returns whether the member is new.
     public boolean add(byte[] member, int offset, int length) {
         if (encoding() == Encoding.NUMBER_SET) {
             if (DecimalText.isLong(member, offset, length)) {
@@ -131,7 +131,7 @@ public final class SetValue extends CollectionValue {
         updateRoot(Encoding.SET, table.root());
     }
 
-    /// @return whether the member existed
+    /// Removes a member, and returns whether the member existed.
     public boolean remove(byte[] member, int offset, int length) {
         return switch (encoding()) {
             case NUMBER_SET ->

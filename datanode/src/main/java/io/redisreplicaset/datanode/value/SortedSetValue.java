@@ -72,7 +72,7 @@ public final class SortedSetValue extends CollectionValue {
         return isListpack() ? listpack().size() / 2 : table().size();
     }
 
-    // ------------------------------------------------------------------ the order
+    // ---- Ordering members by score, then by their bytes
 
     /// Maps a score to a long with the same ordering, for use as the tree's sort key.
     private static long order(double score) {
@@ -96,7 +96,7 @@ public final class SortedSetValue extends CollectionValue {
         return ElementRecord.orderOf(memory, record, order(scoreOf(record)));
     }
 
-    // ------------------------------------------------------------------ members
+    // ---- Looking up, adding and removing members
 
     /// Returns the member's score, or NaN if the member is absent.
     public double score(byte[] member, int offset, int length) {
@@ -195,7 +195,7 @@ public final class SortedSetValue extends CollectionValue {
         listpack.free();
     }
 
-    /// @return whether the member existed
+    /// Removes a member, and returns whether the member existed.
     public boolean remove(byte[] member, int offset, int length) {
         if (isListpack()) {
             Listpack listpack = listpack();
@@ -232,7 +232,7 @@ public final class SortedSetValue extends CollectionValue {
         visitor.member(ElementRecord.element(memory, memory.at(record)), scoreOf(record));
     }
 
-    // ------------------------------------------------------------------ positions
+    // ---- Finding ranks, and visiting or removing ranges of members
 
     /// The number of members before a range bound.
     public long positionOf(RangeBound bound) {
@@ -349,7 +349,7 @@ public final class SortedSetValue extends CollectionValue {
         return table().scan(cursor, record -> visit(record, visitor));
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the sorted set
 
     @Override
     public SortedSetValue copy() {

@@ -24,7 +24,7 @@ final class StreamNodeTree {
         this.tree = new OptionalTree(memory, slot);
     }
 
-    // ------------------------------------------------------------------ reading
+    // ---- Reading ranges of stream entries
 
     StreamEntries entries(StreamId from, StreamId to, boolean isBackwards) {
         TreeCursor cursor = tree.cursor((isBackwards ? to : from).seekAfter(memory));
@@ -57,7 +57,7 @@ final class StreamNodeTree {
         return first == 0 ? null : StreamId.read(memory, memory.at(first));
     }
 
-    // ------------------------------------------------------------------ adding
+    // ---- Appending entries and stream nodes
 
     /// Appends an entry.
     ///
@@ -140,9 +140,9 @@ final class StreamNodeTree {
         }
     }
 
-    // ------------------------------------------------------------------ removing
+    // ---- Deleting and trimming stream entries
 
-    /// @return whether the entry existed
+    /// Deletes a stream entry, and returns whether the entry existed.
     boolean remove(StreamId id) {
         int record = tree.before(id.seekAfter(memory));
         if (record == 0) {
@@ -223,7 +223,7 @@ final class StreamNodeTree {
         return gone;
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the stream nodes
 
     void copyAll(Iterator<StreamNode> nodes) {
         while (nodes.hasNext()) {

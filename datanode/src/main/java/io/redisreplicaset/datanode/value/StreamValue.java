@@ -67,7 +67,7 @@ public final class StreamValue extends CollectionValue {
         return reader().length();
     }
 
-    // ------------------------------------------------------------------ entries
+    // ---- Reading, adding, deleting and trimming entries
 
     /// Iterates over the entries from `from` to `to`, both inclusive.
     ///
@@ -173,7 +173,7 @@ public final class StreamValue extends CollectionValue {
         memory.putLong(at + StreamReader.ADDED, added);
     }
 
-    // ------------------------------------------------------------------ groups
+    // ---- Finding, adding and removing consumer groups
 
     /// Returns the consumer group with this name, or null.
     public @Nullable ConsumerGroup group(byte[] name) {
@@ -203,7 +203,7 @@ public final class StreamValue extends CollectionValue {
         return apart;
     }
 
-    // ------------------------------------------------------------------ copying and memory
+    // ---- Copying, measuring, freeing and defragmenting the stream
 
     /// Copies another stream's contents into this one, which must be empty.
     private void copyAll(StreamReader other) {

@@ -43,6 +43,8 @@ final class BackupRules {
         this.rules = rules;
     }
 
+    /// Reports the problems in the spec's backup and bootstrap settings.
+    ///
     /// @param old the last accepted spec; null for a new replica set
     void check(RedisReplicaSetSpec spec, @Nullable RedisReplicaSetSpec old) {
         if (spec.backup() != null) {

@@ -93,7 +93,7 @@ final class LeaderElectionConfig implements AutoCloseable {
         }
     }
 
-    /// @return whether the lease was acquired or renewed
+    /// Tries to acquire or renew the Lease, and returns whether that succeeded.
     private boolean elect(Candidate candidate) {
         try {
             Optional<String> won = acquire(candidate.takeover());

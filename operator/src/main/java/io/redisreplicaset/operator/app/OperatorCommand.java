@@ -105,6 +105,8 @@ final class OperatorCommand implements Callable<Integer> {
         return 0;
     }
 
+    /// Validates the command-line options, and builds the operator's settings.
+    ///
     /// @throws ParameterException if an option has an invalid value
     OperatorSettings settings() {
         List<String> watched = namespaces == null ? List.of() : namespaces;

@@ -62,6 +62,8 @@ final class OperatorSdkConfig {
                 });
     }
 
+    /// Configures the RedisReplicaSet controller, including which updates trigger a reconcile.
+    ///
     /// @param namespaces the namespaces to watch; empty for all
     static void configure(ControllerConfigurationOverrider<RedisReplicaSet> controller, Set<String> namespaces) {
         configureAny(controller.withOnUpdateFilter(SetReconciler::isWorthReconciling), namespaces);

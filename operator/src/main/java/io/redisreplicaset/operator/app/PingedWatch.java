@@ -103,6 +103,8 @@ final class PingedWatch implements WebSocket.Listener {
         }
     }
 
+    /// Marks this watch as ended.
+    ///
     /// @return true on the first call, false if the watch had already ended
     private boolean end() {
         open.remove(this);

@@ -33,6 +33,8 @@ final class ActionRunner {
     /// clients to the master, retry at a fixed interval.
     static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
+    /// The latest failure of an action.
+    ///
     /// @param times how often in a row the action has failed
     private record Failure(String cause, int times) {}
 

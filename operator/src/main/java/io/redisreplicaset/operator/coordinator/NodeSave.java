@@ -25,6 +25,8 @@ public final class NodeSave {
         this.deadline = clock.instant().plus(LONGEST_SAVE);
     }
 
+    /// Connects to the data node, runs BGSAVE, and waits for the save to finish.
+    ///
     /// @throws IOException if the node is unreachable, rejects BGSAVE, or does not finish in time
     public static void of(SetRuntime runtime, String name, Address address, InstantSource clock)
             throws IOException, InterruptedException {
@@ -53,7 +55,7 @@ public final class NodeSave {
         return reply.equals(new RespReply.Text("Background saving started"));
     }
 
-    /// @return the first `INFO persistence` output that shows no save in progress
+    /// Polls `INFO persistence`, and returns the first output that shows no save in progress.
     private String awaitSaveFinished() throws IOException, InterruptedException {
         while (true) {
             RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));

@@ -40,6 +40,8 @@ final class NodeStatusReader {
         record Invalid(String why) implements Reading {}
     }
 
+    /// Parses a status reply, and checks that the sender is the expected node of the expected set.
+    ///
     /// @param name the expected node name; the address may have been reassigned to another node
     static Reading read(RespReply reply, String setId, String name) {
         if (reply instanceof RespReply.Failure(String error)) {

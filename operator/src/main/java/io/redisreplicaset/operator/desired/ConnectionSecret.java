@@ -13,6 +13,8 @@ import java.util.TreeMap;
 public final class ConnectionSecret {
     private ConnectionSecret() {}
 
+    /// Builds the connection Secret of a replica set.
+    ///
     /// @param password the password of the user `default`; every node must already accept it
     /// @param authorities the trusted CAs as PEM; empty if applications connect without TLS
     public static Secret of(

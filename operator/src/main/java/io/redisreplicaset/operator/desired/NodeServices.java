@@ -212,6 +212,8 @@ public final class NodeServices {
         return port(name, port, name);
     }
 
+    /// Builds one TCP port of a Service.
+    ///
     /// @param target the name of the container port that this Service port forwards to
     private static ServicePort port(String name, int port, String target) {
         return new ServicePortBuilder()

@@ -25,6 +25,8 @@ public final class SetNetworkPolicy {
 
     private SetNetworkPolicy() {}
 
+    /// Builds the policy that admits the set's own pods, its backup Jobs, the operator and the allowed clients.
+    ///
     /// @param operatorNamespace the operator's namespace; if empty, operator pods in any namespace are allowed
     public static NetworkPolicy policy(RedisReplicaSet set, Optional<String> operatorNamespace) {
         String name = set.getMetadata().getName();

@@ -190,7 +190,7 @@ final class Election {
                 && promisers.stream().noneMatch(view.record()::isVoter);
     }
 
-    // ------------------------------------------------------------------ an initialized replica set
+    // ---- Electing a master in a replica set that is already initialized
 
     private ElectionResult amongVoters(Map<String, Candidate> promisers) {
         List<VoterGroup> groups = view.record().groups();

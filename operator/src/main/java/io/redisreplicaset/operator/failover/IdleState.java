@@ -70,7 +70,7 @@ final class IdleState {
         };
     }
 
-    // ------------------------------------------------------------------ a master serves
+    // ---- With a serving master: repairs, switchovers and voter changes
 
     /// Decides the next step while the master is healthy, or only suspected to be down.
     ///
@@ -291,7 +291,7 @@ final class IdleState {
         };
     }
 
-    // ------------------------------------------------------------------ no master serves
+    // ---- Without a serving master: waiting, failing over or bootstrapping
 
     private FailoverStep withoutMaster(String why, long silentMillis) {
         if (isStillWaking()) {
@@ -436,7 +436,7 @@ final class IdleState {
         return new FailoverStep(actions, memory, phase, why);
     }
 
-    // ------------------------------------------------------------------ reservation
+    // ---- Starting an election by reserving its epoch in the status
 
     /// Describes an election that is about to start. The `begin` method completes it with the epoch (election
     /// term), the operator's id and the start time.

@@ -46,7 +46,7 @@ final class OpenAttempt {
         };
     }
 
-    // ------------------------------------------------------------------ fencing
+    // ---- Fencing nodes to collect their votes, and recording the winner
 
     /// Whether voting has begun in this switchover. True once any node has voted, or the master has stopped writes
     /// in order to vote. After that, the switchover never goes back to waiting for the replica to catch up.
@@ -251,7 +251,7 @@ final class OpenAttempt {
                 && promisers.stream().anyMatch(NodeStatus::hasHistory);
     }
 
-    // ------------------------------------------------------------------ promoting
+    // ---- Promoting the election's winner
 
     private FailoverStep promote() {
         Voter target = attempt.target().orElseThrow();
@@ -303,7 +303,7 @@ final class OpenAttempt {
         return isOver() ? Optional.of(target.name() + " did not become master in time") : Optional.empty();
     }
 
-    // ------------------------------------------------------------------ aborting and waiting
+    // ---- Aborting the election, or waiting for its next step
 
     private boolean isOver() {
         return !attempt.startedAt().plus(Deadlines.ATTEMPT).isAfter(view.now());

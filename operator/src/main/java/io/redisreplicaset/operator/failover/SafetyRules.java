@@ -14,6 +14,8 @@ import java.util.Optional;
 final class SafetyRules {
     private SafetyRules() {}
 
+    /// Checks a failover step against the invariants, and returns the step unchanged.
+    ///
     /// @throws IllegalStateException if a rule is violated; the message names it
     static FailoverStep checked(ClusterView view, FailoverStep step) {
         SetRecord record = view.record();

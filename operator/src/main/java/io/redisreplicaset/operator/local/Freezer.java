@@ -14,6 +14,8 @@ final class Freezer implements AutoCloseable {
 
     private final Process shell;
 
+    /// Suspends the process with this PID.
+    ///
     /// @throws IOException if the process could not be suspended
     Freezer(long pid) throws IOException {
         shell = new ProcessBuilder("/bin/sh", "-c", SCRIPT, "rrs-freezer", String.valueOf(pid))

@@ -76,6 +76,8 @@ final class LocalDirectory implements AutoCloseable {
         return Files.readString(file).strip();
     }
 
+    /// Creates the replica set's directory if needed, and takes its lock.
+    ///
     /// @throws LocalRunException if the directory is not writable, or is locked by another process
     static LocalDirectory open(Path parent, String setName) throws LocalRunException {
         Path directory = parent.resolve(setName).toAbsolutePath().normalize();

@@ -11,6 +11,8 @@ final class LocalPage {
 
     private LocalPage() {}
 
+    /// Opens the dashboard on the user's port, or on a free port if none was specified.
+    ///
     /// @throws LocalRunException if the port specified by the user is in use
     static PageServer open(LocalOptions options, InstantSource clock) throws LocalRunException {
         try {

@@ -44,6 +44,8 @@ final class LocalPorts {
         this.options = options;
     }
 
+    /// Validates the ports in the command-line options.
+    ///
     /// @throws LocalRunException if a port is out of range or assigned twice
     void check() throws LocalRunException {
         int lastNode = options.nodePort(Bounds.MAX_REPLICAS - 1);

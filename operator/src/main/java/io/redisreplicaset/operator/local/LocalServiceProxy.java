@@ -68,6 +68,8 @@ final class LocalServiceProxy implements AutoCloseable {
         acceptor = Thread.ofVirtual().name("port-" + server.getLocalPort()).unstarted(this::accept);
     }
 
+    /// Starts a proxy that listens on a loopback port.
+    ///
     /// @param option the command-line option that sets this port, for the error message
     /// @param targetTimeout how long a connection waits for a target
     /// @throws LocalRunException if the port is in use
@@ -92,6 +94,8 @@ final class LocalServiceProxy implements AutoCloseable {
         routeTo(ports, List.of());
     }
 
+    /// Routes new connections to `ports`, and closes connections to ports that are in neither list.
+    ///
     /// @param kept ports that get no new connections, but keep the open ones
     void routeTo(List<Integer> ports, List<Integer> kept) {
         lock.lock();
@@ -151,7 +155,7 @@ final class LocalServiceProxy implements AutoCloseable {
         }
     }
 
-    /// @return empty if no target became available in time
+    /// Connects the client to a target node, or returns empty if no target became available in time.
     private Optional<Tunnel> connect(Socket client) throws IOException, InterruptedException {
         client.setTcpNoDelay(true);
         long deadline = System.nanoTime() + targetTimeout.toNanos();
@@ -186,7 +190,7 @@ final class LocalServiceProxy implements AutoCloseable {
         }
     }
 
-    /// @return a node's port, or 0 on timeout
+    /// Waits for a target node, and returns the next port in round-robin order, or 0 on timeout.
     private int awaitTarget(long deadline) throws InterruptedException {
         lock.lockInterruptibly();
         try {

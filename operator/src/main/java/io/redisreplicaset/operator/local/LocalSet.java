@@ -117,6 +117,8 @@ final class LocalSet implements SetRuntime {
         return profiles.nextReconcile(source.nextReconcile(latest));
     }
 
+    /// Sets the listener for changes to the node processes or the spec.
+    ///
     /// @param listener called when a process starts, exits or changes readiness, and when the spec changes
     void whenChanged(Runnable listener) {
         wakeup = listener;

@@ -44,6 +44,8 @@ final class NodeProcess {
     private volatile @Nullable Process ready;
     private volatile Optional<NodeFailure> lastFailure = Optional.empty();
 
+    /// The command line, paths and ports with which a data node's process starts.
+    ///
     /// @param words the program and its arguments
     /// @param revision the spec revision that the node was created from
     record Command(String name, List<String> words, Path disk, Path log, int port, int adminPort, String revision) {

@@ -68,6 +68,8 @@ final class SetColumns {
                 last == null ? "" : age(last.at(), now));
     }
 
+    /// Formats the table of data nodes, one row per node.
+    ///
     /// @param port maps a node name to its port
     /// @param pid maps a node name to its PID
     static List<String> nodes(RedisReplicaSet set, ToIntFunction<String> port, ToIntFunction<String> pid) {

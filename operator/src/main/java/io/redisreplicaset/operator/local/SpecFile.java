@@ -29,6 +29,8 @@ final class SpecFile {
     private @Nullable RedisReplicaSet accepted;
     private long generation;
 
+    /// The result of one read of the manifest.
+    ///
     /// @param text the file's content, or the error message if it cannot be read
     private record Content(String text, boolean isThere) {}
 

@@ -28,6 +28,8 @@ final class StateFile {
     /// file.
     private static final int RESERVE_BYTES = 256 * 1024;
 
+    /// The contents of the state file.
+    ///
     /// @param setId generated once, when the data directory is created
     record State(String setId, long version, Instant createdAt, RedisReplicaSetStatus status) {}
 
@@ -40,6 +42,8 @@ final class StateFile {
         this.state = state;
     }
 
+    /// Loads the state file, or creates one for a new replica set.
+    ///
     /// @param isNew whether no node has run in this directory yet
     /// @throws LocalRunException if the file is unreadable or has been lost; nothing is overwritten in that case
     static StateFile open(Path file, boolean isNew) throws LocalRunException {

@@ -28,6 +28,8 @@ final class TerminalDisplay implements Display {
     private List<String> shown = List.of();
     private Size shownAt = Size.USUAL;
 
+    /// One line of terminal output and its style.
+    ///
     /// @param style an ANSI escape sequence, or empty
     private record Line(String style, String text) {
         String in(int columns) {
@@ -83,6 +85,8 @@ final class TerminalDisplay implements Display {
         draw(List.of());
     }
 
+    /// Redraws the live table, unless there is nothing new to show.
+    ///
     /// @param above lines printed permanently above the table; they are not truncated
     private void draw(List<Line> above) {
         Size now = size.get();

@@ -56,6 +56,8 @@ final class TerminalSize {
         }
     }
 
+    /// Parses the rows and columns that `stty size` prints.
+    ///
     /// @param otherwise the fallback for invalid output, such as `0 0` from a terminal whose size was never set
     static Size parse(String answer, Size otherwise) {
         Matcher matcher = ROWS_AND_COLUMNS.matcher(answer);

@@ -27,6 +27,8 @@ final class RespReader {
         this.in = in;
     }
 
+    /// Reads the next complete reply.
+    ///
     /// @throws ProtocolException if the input is not a valid RESP reply
     /// @throws IOException if the stream ended or failed
     RespReply read() throws IOException {

@@ -25,6 +25,8 @@ public final class StatusMap {
         }
     }
 
+    /// Converts a status reply to a map of its fields.
+    ///
     /// @throws MissingField if the reply is not an array of name-value pairs
     public static StatusMap of(RespReply reply) throws MissingField {
         if (!(reply instanceof RespReply.Sequence(List<RespReply> flat)) || flat.size() % 2 != 0) {

@@ -25,6 +25,8 @@ record NodeDto(
         String kubernetesNode,
         String zone,
         Controls.Panel panel) {
+    /// The status that a data node last reported, as the dashboard shows it.
+    ///
     /// @param upstream the name of the data node that it replicates from, or empty
     /// @param lagBytes null if unknown, or if the data node is not a replica
     /// @param writes `open`, `held` or `closed`

@@ -16,7 +16,7 @@ final class RequestGuard {
 
     private RequestGuard() {}
 
-    /// @return the reason for rejecting the request; empty if it is allowed
+    /// Returns the reason for rejecting an HTTP request, or empty if the request is allowed.
     static Optional<String> refusal(String method, String path, Headers headers) {
         String host = header(headers, "Host");
         if (!LOOPBACK.matcher(host).matches()) {

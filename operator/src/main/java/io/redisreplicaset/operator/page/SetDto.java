@@ -35,6 +35,8 @@ record SetDto(
     /// @param at Unix time in milliseconds, like all timestamps in this file
     record Event(long at, String reason, boolean warning, String message) {}
 
+    /// One failover and its timings, for the dashboard.
+    ///
     /// @param to the new master; empty if the failover was aborted
     /// @param totalMillis -1 if unknown
     record Failover(

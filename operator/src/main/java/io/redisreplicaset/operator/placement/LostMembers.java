@@ -33,6 +33,8 @@ public final class LostMembers {
 
         String message();
 
+        /// The decision not to replace a data node yet, with the reason.
+        ///
         /// @param until when the wait expires, if it has a deadline
         record Wait(Member member, String message, Optional<Instant> until) implements Decision {}
 

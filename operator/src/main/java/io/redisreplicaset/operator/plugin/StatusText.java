@@ -35,6 +35,8 @@ final class StatusText {
         this.offsets = offsets;
     }
 
+    /// Returns the lines that `kubectl rrs status` prints.
+    ///
     /// @param offsets replication offsets of the data nodes that responded, by name
     static List<String> lines(RedisReplicaSet set, Map<String, Long> offsets) {
         RedisReplicaSetStatus status = set.getStatus();

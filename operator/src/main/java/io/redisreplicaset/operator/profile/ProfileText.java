@@ -51,7 +51,7 @@ public final class ProfileText {
         return directive.equals(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT) ? "optional-config" : "config";
     }
 
-    /// @return empty if the text is truncated or malformed
+    /// Parses a runtime configuration, or returns empty if the text is truncated or malformed.
     public static Optional<RuntimeConfig> read(String text) {
         try {
             return text.endsWith("\nend\n") ? Optional.of(parse(text)) : Optional.empty();

@@ -204,7 +204,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         }
     }
 
-    /// @return the maximum delay until the next reconcile
+    /// Reconciles the set as the leading operator, and returns the maximum delay until the next reconcile.
     private Duration reconcileOnce(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         watched.lead();
         here.cluster().slices().clearCopiedAddresses(set, here.cluster().pods().labelled(set));

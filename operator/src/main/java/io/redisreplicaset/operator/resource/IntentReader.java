@@ -25,6 +25,8 @@ public final class IntentReader {
 
     private IntentReader() {}
 
+    /// Returns the replica set's desired state.
+    ///
     /// @param revision the desired pod revision
     public static SetIntent intent(RedisReplicaSet set, String revision) {
         RedisReplicaSetSpec spec = set.getSpec();

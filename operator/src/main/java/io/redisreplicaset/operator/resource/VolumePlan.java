@@ -24,6 +24,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     private static final int FILLING_PERCENT = 85;
     private static final long MIB = 1 << 20;
 
+    /// The observed size and disk space of one PVC.
+    ///
     /// @param requestedBytes the PVC's storage request
     /// @param capacityBytes the PVC's actual capacity
     /// @param hasOwnRequest whether the operator resized it to `requestedBytes`
@@ -56,6 +58,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         }
     }
 
+    /// The decision to expand one PVC.
+    ///
     /// @param size the new size, as a Kubernetes quantity
     public record Growth(String pvc, String size) {}
 

@@ -38,6 +38,8 @@ public sealed interface SourceAccess {
         }
     }
 
+    /// Resolves the external server's connection settings from the spec and the referenced Secrets.
+    ///
     /// @param secrets looks up a value by Secret name and key
     static SourceAccess of(SourceSpec source, BiFunction<String, String, Optional<Entry>> secrets) {
         Map<String, String> fields = new TreeMap<>(

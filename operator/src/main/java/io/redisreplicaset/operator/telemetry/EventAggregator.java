@@ -20,6 +20,8 @@ final class EventAggregator {
     /// The aggregation key: Events with equal subjects are merged.
     record Subject(SetReference set, Reason reason, Optional<String> node, String message) {}
 
+    /// A Kubernetes Event, with the times of its first and last occurrence.
+    ///
     /// @param name the name of the Event object
     /// @param count the number of occurrences, including this one
     record RecordedEvent(String name, Instant first, Instant last, int count) {}

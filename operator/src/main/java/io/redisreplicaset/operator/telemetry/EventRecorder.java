@@ -106,7 +106,7 @@ public final class EventRecorder implements AutoCloseable {
         }
     }
 
-    /// @return false if the Event no longer exists
+    /// Updates an Event's count and last timestamp, or returns false if the Event no longer exists.
     private boolean incrementCount(EventAggregator.Subject subject, EventAggregator.RecordedEvent recorded) {
         String patch = "{\"count\":" + recorded.count() + ",\"lastTimestamp\":\"" + timestamp(recorded.last()) + "\"}";
         try {

@@ -16,6 +16,8 @@ public final class SetEvents {
         this.metrics = metrics;
     }
 
+    /// Logs, counts and records an event. Events for failed reconciles are rate-limited.
+    ///
     /// @param node the data node that the event concerns, if any
     public void emit(SetReference set, Reason reason, String message, Optional<String> node) {
         if (reason == Reason.RECONCILE_FAILED && !failures.allows(set, message)) {

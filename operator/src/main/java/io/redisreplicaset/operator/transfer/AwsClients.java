@@ -46,6 +46,8 @@ record AwsClients(S3Settings settings, Limits limits) {
     private static final int MAX_PORT = 65_535;
     static final int MAX_ATTEMPTS = 7;
 
+    /// The timeout and retry backoff of S3 and STS requests.
+    ///
     /// @param request the timeout for one attempt, from its first byte to the response headers
     /// @param firstBackoff doubles with each attempt
     record Limits(Duration request, Duration firstBackoff) {
@@ -157,6 +159,8 @@ record AwsClients(S3Settings settings, Limits limits) {
         }
     }
 
+    /// Builds a trust manager for the given CA certificates.
+    ///
     /// @param authorities empty for the JVM's trust store
     private static X509TrustManager trustManager(List<X509Certificate> authorities) throws IOException {
         try {

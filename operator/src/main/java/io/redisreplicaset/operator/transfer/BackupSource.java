@@ -29,6 +29,8 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
     /// The read timeout for SYNC. A data node sends a keepalive newline every second while it writes the RDB.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
+    /// Waits for the data node to reach the master's position, then streams its RDB to the archive.
+    ///
     /// @throws IOException on any failure, including the data node being replaced or losing its replication link
     ///     mid-transfer
     TransferResult saveTo(Archive archive, String path) throws IOException, InterruptedException {

@@ -37,7 +37,7 @@ record DirectoryStore(Path root) implements Store {
         }
     }
 
-    /// @return the number of bytes written
+    /// Copies up to `maxBytes` into a file, fsyncs the file, and returns the number of bytes written.
     static long writeDurably(Path file, InputStream content, long maxBytes) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {

@@ -27,8 +27,10 @@ record FirstConnection(LongSupplier nanoTime, Pause pause) {
         T run() throws IOException;
     }
 
-    /// @throws IOException the last network error after the timeout, or any other error immediately, such as a failed
-    ///     login
+    /// Runs a connection attempt, and retries network errors until the timeout.
+    ///
+    /// @throws IOException the last network error after the timeout, or any other error immediately, such as a
+    ///     failed login
     <T> T open(Attempt<T> attempt) throws IOException {
         long deadline = nanoTime.getAsLong() + TIMEOUT.toNanos();
         while (true) {

@@ -23,7 +23,7 @@ final class RestoreToDisk {
 
     private RestoreToDisk() {}
 
-    /// @return a result message for the user
+    /// Fetches the backup into the node's data directory, and returns a result message for the user.
     static String seed(Archive archive, String path, Optional<String> sha256, Path directory) throws IOException {
         if (holdsData(directory)) {
             throw new IOException("the node's volume already holds data, which a restore never overwrites");

@@ -15,6 +15,8 @@ public final class ClientLine {
         return of(client, nowMillis, null);
     }
 
+    /// Formats the client's CLIENT LIST line.
+    ///
     /// @param running the current request if `client` is the calling client; otherwise null
     public static String of(Client client, long nowMillis, @Nullable Request running) {
         Transaction transaction = client.transaction();

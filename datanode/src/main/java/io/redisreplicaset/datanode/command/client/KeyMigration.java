@@ -92,7 +92,7 @@ public final class KeyMigration {
         return keys.get(index).request;
     }
 
-    // ------------------------------------------------------------------ progress
+    // ---- Recording the target server's replies and failures
 
     /// Records the target's reply for the next key.
     ///
@@ -130,7 +130,7 @@ public final class KeyMigration {
         return hasEnded;
     }
 
-    // ------------------------------------------------------------------ outcome
+    // ---- Reading each key's outcome, and ending the migration
 
     /// The first error reply from the target server, or null.
     public @Nullable String refusal() {

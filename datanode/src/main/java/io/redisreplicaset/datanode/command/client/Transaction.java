@@ -31,6 +31,8 @@ public final class Transaction {
         this.budget = budget;
     }
 
+    /// Queues a command to run at EXEC.
+    ///
     /// @throws ErrorReply if the transaction is full or the heap budget for pending requests is exhausted
     public void queue(CommandSpec spec, Request request) {
         if (commands.size() == maxCommands) {

@@ -25,7 +25,7 @@ final class BroadcastTracking {
         clients.add(client);
     }
 
-    /// @return whether any clients remain
+    /// Removes a client from this prefix, and returns whether any clients remain.
     boolean remove(Client client) {
         clients.remove(client);
         return !clients.isEmpty();

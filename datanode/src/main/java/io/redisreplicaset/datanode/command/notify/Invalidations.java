@@ -84,7 +84,7 @@ public final class Invalidations {
         keepWithinLimit();
     }
 
-    // ------------------------------------------------------------------ tracking clients
+    // ---- Turning a client's tracking on and off
 
     /// CLIENT TRACKING ON: replaces the client's tracking options. New BCAST prefixes are added to those that it
     /// already has.
@@ -145,7 +145,7 @@ public final class Invalidations {
         }
     }
 
-    // ------------------------------------------------------------------ events
+    // ---- Recording key reads and changes
 
     /// Called before each command. Sends pending invalidations, so that they precede its reply.
     public void beforeCommand(Client client) {
@@ -252,7 +252,7 @@ public final class Invalidations {
         }
     }
 
-    // ------------------------------------------------------------------ sending
+    // ---- Sending invalidation messages
 
     private void sendPending() {
         if (changes.isEmpty()) {
@@ -370,7 +370,7 @@ public final class Invalidations {
         }
     }
 
-    // ------------------------------------------------------------------ for INFO
+    // ---- Tracking statistics for INFO
 
     public int trackingClients() {
         return trackingClients;

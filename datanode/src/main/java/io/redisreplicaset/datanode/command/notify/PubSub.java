@@ -32,32 +32,32 @@ public final class PubSub {
         this.budget = budget;
     }
 
-    /// @return whether the subscription is new
+    /// Subscribes the client to a channel, and returns whether the subscription is new.
     public boolean subscribe(Client client, KeyBytes channel) {
         return add(channels, client.subscriptions().channels(), channel, client);
     }
 
-    /// @return whether the client was subscribed
+    /// Unsubscribes the client from a channel, and returns whether the client was subscribed.
     public boolean unsubscribe(Client client, KeyBytes channel) {
         return remove(channels, client.subscriptions().channels(), channel, client);
     }
 
-    /// @return whether the subscription is new
+    /// Subscribes the client to a pattern, and returns whether the subscription is new.
     public boolean subscribePattern(Client client, KeyBytes pattern) {
         return add(patterns, client.subscriptions().patterns(), pattern, client);
     }
 
-    /// @return whether the client was subscribed
+    /// Unsubscribes the client from a pattern, and returns whether the client was subscribed.
     public boolean unsubscribePattern(Client client, KeyBytes pattern) {
         return remove(patterns, client.subscriptions().patterns(), pattern, client);
     }
 
-    /// @return whether the subscription is new
+    /// Subscribes the client to a shard channel, and returns whether the subscription is new.
     public boolean subscribeShard(Client client, KeyBytes channel) {
         return add(shardChannels, client.subscriptions().shardChannels(), channel, client);
     }
 
-    /// @return whether the client was subscribed
+    /// Unsubscribes the client from a shard channel, and returns whether the client was subscribed.
     public boolean unsubscribeShard(Client client, KeyBytes channel) {
         return remove(shardChannels, client.subscriptions().shardChannels(), channel, client);
     }

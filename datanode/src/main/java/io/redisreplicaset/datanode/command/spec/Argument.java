@@ -38,6 +38,8 @@ public record Argument(
         parts = List.copyOf(parts);
     }
 
+    /// Parses a command's declaration of its arguments.
+    ///
     /// @throws IllegalStateException if `syntax` does not follow the notation in the class comment
     public static List<Argument> parse(String syntax) {
         return new ArgumentParser(syntax).all();

@@ -10,6 +10,8 @@ public final class CommandStats {
     private long failed;
     private @Nullable LatencyHistogram latencies;
 
+    /// Records one call of the command and its duration.
+    ///
     /// @param isTracked whether to also record the duration in [#latencies]
     public void called(long tookNanos, boolean isTracked) {
         calls++;

@@ -14,6 +14,8 @@ public final class EventLoopStats {
     public long maxIterationCommands;
     private long commandsBefore;
 
+    /// Records the duration and command count of one event-loop iteration.
+    ///
     /// @param commandsProcessed the current value of [NodeStats#commandsProcessed]
     public void iterationEnded(long nanos, long commandsProcessed) {
         iterations++;

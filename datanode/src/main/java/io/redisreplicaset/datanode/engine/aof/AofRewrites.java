@@ -107,7 +107,7 @@ final class AofRewrites {
         return baseBytes;
     }
 
-    // ------------------------------------------------------------------ scheduling
+    // ---- Deciding when an AOF rewrite starts
 
     private boolean mayBegin() {
         return running == null && snapshotScheduler.isIdle() && hasData();
@@ -157,7 +157,7 @@ final class AofRewrites {
         }
     }
 
-    // ------------------------------------------------------------------ running a rewrite
+    // ---- Starting, finishing and cancelling an AOF rewrite
 
     /// Starts a rewrite. Call between commands, while no snapshot job is running.
     void begin() {

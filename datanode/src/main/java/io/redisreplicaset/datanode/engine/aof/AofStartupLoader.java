@@ -133,7 +133,7 @@ public final class AofStartupLoader implements EventLoopTask {
         exit.exit(1);
     }
 
-    // ------------------------------------------------------------------ loading from the AOF
+    // ---- Loading the data set from the AOF
 
     private void load(List<AofPart> parts) {
         AofReplay begun = new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, parts);
@@ -271,7 +271,7 @@ public final class AofStartupLoader implements EventLoopTask {
         }
     }
 
-    // ------------------------------------------------------------------ loading from the RDB
+    // ---- Loading the data set from the RDB
 
     private final class BeforeFirstBase implements RdbStartupLoader.Listener {
         @Override

@@ -145,7 +145,7 @@ final class AofWriter {
         return synced.commitRecord == null ? -1 : synced.commitRecord.offset();
     }
 
-    // ------------------------------------------------------------------ stages
+    // ---- Turning the AOF on and off, and switching files
 
     void turnOn() {
         isNew = true;
@@ -241,7 +241,7 @@ final class AofWriter {
         }));
     }
 
-    // ------------------------------------------------------------------ batches
+    // ---- Appending batches of commands to the AOF
 
     private @Nullable AofCommitRecord commitRecord() {
         return history.position()
@@ -317,7 +317,7 @@ final class AofWriter {
         return (stage == Stage.LISTED || stage == Stage.UNLISTED) && !aofBuffer.isReplaying();
     }
 
-    // ------------------------------------------------------------------ time
+    // ---- Scheduling writes and fsyncs, and handling a slow disk
 
     /// Checks whether the replication id or epoch recorded in the AOF is out of date. They can change without any
     /// write.

@@ -94,7 +94,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
                 settings.get(Directives.APPEND_FILENAME));
     }
 
-    // ------------------------------------------------------------------ settings
+    // ---- Applying changes to the AOF settings
 
     /// Registers the CONFIG SET callbacks for the AOF directives.
     public void watchConfig(ConfigChanges config) {
@@ -151,7 +151,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         }
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Handling requests to rewrite, reload and flush the AOF
 
     @Override
     public String rewrite(boolean isInTransaction) {
@@ -231,7 +231,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         }
     }
 
-    // ------------------------------------------------------------------ event loop
+    // ---- Running AOF work from the event loop, and reporting INFO fields
 
     @Override
     public void tick(long nowNanos) {

@@ -19,6 +19,8 @@ sealed interface DiskHealth {
     /// @param why the reason, for error messages
     record Failing(String why) implements DiskHealth {}
 
+    /// Classifies the disk as healthy, late or failing.
+    ///
     /// @param busyNanos how long the current disk job has been running
     /// @param refusal the unresolved disk error; empty if there is none
     static DiskHealth of(long busyNanos, String refusal) {

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class DiskJobs {
     private static final long RETRY_NANOS = 1_000_000_000L;
 
+    /// One disk operation and its completion callbacks.
+    ///
     /// @param work runs on the disk thread; the other callbacks run on the main thread
     /// @param cleanUp runs once `work` has finished for good or was cancelled
     record Job(DiskWorker.Work work, Runnable done, Consumer<IOException> failed, Runnable cleanUp) {

@@ -104,6 +104,8 @@ final class PartReplay {
                         false));
     }
 
+    /// Replays the file for one time slice.
+    ///
     /// @return the reader once it has reached the end of the file; null until then
     @Nullable
     CommandReader runSlice() throws IOException, Failure {
@@ -138,7 +140,7 @@ final class PartReplay {
         }
     }
 
-    /// @return whether the end of the file was reached
+    /// Replays commands for one time slice, and returns whether the end of the file was reached.
     private boolean runBlocks() throws IOException, AofFormatException, Failure {
         long deadline = env.clock().nanos() + SLICE_NANOS;
         for (byte[] block = blocks.next(); block != null; block = blocks.next()) {

@@ -15,6 +15,8 @@ final class RemainingTimeout {
 
     private RemainingTimeout() {}
 
+    /// Rewrites a blocking command's timeout argument.
+    ///
     /// @param blocked a valid command that blocks on keys
     /// @return the same command with a timeout of `remainingNanos`, and of at least 1 ms because 0 means none
     static Request apply(Request blocked, long remainingNanos) {

@@ -226,6 +226,8 @@ public final class Admission {
                         + " option). Please check the Redis logs for details about the RDB error.");
     }
 
+    /// Checks that this node currently accepts writes.
+    ///
     /// @throws ErrorReply writes are currently rejected: MISCONF, NOREPLICAS or READONLY
     void requireWritable() {
         requireDisk();
@@ -279,6 +281,8 @@ public final class Admission {
         }
     }
 
+    /// Checks that this node may serve its data, which may be stale on a replica.
+    ///
     /// @throws ErrorReply the replication link is down and `replica-serve-stale-data` is off
     void requireFreshData() {
         if (now.hidesStaleData()) {

@@ -49,6 +49,8 @@ public final class CommandTimeLimit {
         this.limitMillis = BusyLimits.of(env.settings()).commandMillis();
     }
 
+    /// Counts the running command's work, and periodically checks the time limit.
+    ///
     /// @throws ErrorReply the command must end
     void spend(Invocation in, long moreSteps) {
         steps += moreSteps;

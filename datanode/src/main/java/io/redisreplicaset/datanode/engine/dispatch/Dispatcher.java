@@ -127,6 +127,8 @@ public final class Dispatcher {
         readClocks();
     }
 
+    /// Sets the output limit for the current client's replies.
+    ///
     /// @param bytes the current client's hard output buffer limit; 0 for none
     public void maxOutput(long bytes) {
         maxOutputBytes = bytes == 0 ? Integer.MAX_VALUE : (int) Math.min(bytes, Integer.MAX_VALUE);

@@ -21,7 +21,7 @@ final class RequestProgress {
         hasScript = false;
     }
 
-    /// @return when the first script of this request began
+    /// Records that a script begins, and returns when the first script of this request began.
     long scriptBegins(long nowNanos) {
         if (!hasScript) {
             hasScript = true;

@@ -85,6 +85,8 @@ final class ScriptQuarantine {
         entries.addLast(new Entry(code, digest(keys, arguments), coversAllCalls, nowNanos + periodNanos));
     }
 
+    /// Checks that the script call is not temporarily banned.
+    ///
     /// @throws ErrorReply this call is in quarantine
     void requireAllowed(ScriptCode code, List<byte[]> keys, List<byte[]> arguments, long nowNanos) {
         if (entries.isEmpty()) {

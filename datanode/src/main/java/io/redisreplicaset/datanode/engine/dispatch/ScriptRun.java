@@ -116,7 +116,7 @@ final class ScriptRun implements ScriptHost {
         return hasWritten;
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Checking and running the commands that the script calls
 
     @Override
     public void call(Request request, RespWriter reply) {

@@ -88,6 +88,8 @@ public final class ScriptWatch {
         busy.work(BusyClock.Work.SCRIPT);
     }
 
+    /// Stops supervising a script that has ended.
+    ///
     /// @return the script's running time in nanoseconds if it was killed for running too long; otherwise 0
     long end(ScriptRun run) {
         busy.work(BusyClock.Work.COMMAND);

@@ -209,7 +209,7 @@ public final class Scripts implements ScriptControl, InfoSource {
                 .add("used_memory_scripts_human", MemoryInfoSection.human(scriptBytes));
     }
 
-    // ------------------------------------------------------------------ long scripts
+    // ---- Handling long scripts: -BUSY errors, killing and shutdown
 
     @Override
     public @Nullable Running running() {

@@ -76,6 +76,8 @@ public final class MemoryPressure implements Memory.Guard {
         this.nextDefragNanos = clock.nanos();
     }
 
+    /// Starts guarding allocations, and sets how clients are disconnected to free memory.
+    ///
     /// @param outranksClients whether the node is applying replicated writes or loading data. Clients may be
     ///     disconnected to free memory for that work
     public void connect(Clients closer, BooleanSupplier outranksClients) {
@@ -84,7 +86,10 @@ public final class MemoryPressure implements Memory.Guard {
         memory.guard(this);
     }
 
-    /// @param dropper disconnects the replica that is furthest beyond the backlog, and returns false if there is none
+    /// Sets the callback that frees memory by disconnecting a lagging replica.
+    ///
+    /// @param dropper disconnects the replica that is furthest beyond the backlog, and returns false if there is
+    ///     none
     public void dropsReplicasBy(BooleanSupplier dropper) {
         dropLaggingReplica = dropper;
     }
@@ -106,7 +111,7 @@ public final class MemoryPressure implements Memory.Guard {
         }
     }
 
-    // ------------------------------------------------------------------ data
+    // ---- Checking whether the data set may grow
 
     @Override
     public boolean affords(long bytes) {
@@ -122,7 +127,7 @@ public final class MemoryPressure implements Memory.Guard {
         return memory.compactedBytes() + moreBytes <= use.budget().ceilingBytes() || isApplyingOrLoading.getAsBoolean();
     }
 
-    // ------------------------------------------------------------------ clients
+    // ---- Reserving memory for clients and scripts
 
     /// Reserves memory on the heap or in a buffer. It closes no connection, so any code may call it.
     public boolean reserve(long bytes) {
@@ -154,6 +159,8 @@ public final class MemoryPressure implements Memory.Guard {
                 : 0;
     }
 
+    /// Allocates off-heap memory for a large request argument.
+    ///
     /// @param earlierBytes the size of the request's earlier off-heap arguments
     /// @return the off-heap buffer, or null if memory is short
     public @Nullable SharedBytes allocateArgument(int length, long earlierBytes) {
@@ -190,7 +197,7 @@ public final class MemoryPressure implements Memory.Guard {
         return reclaim(wanted, isForced) || (!(isLarge && memory.isSnapshotRetry()) && endSnapshotFor(wanted));
     }
 
-    // ------------------------------------------------------------------ the replication stream and the AOF
+    // ---- Reserving memory for the replication stream and the AOF
 
     /// Allocates off-heap memory for a large argument from the replication stream or the AOF, disconnecting clients
     /// if needed. Must be called between commands.
@@ -225,7 +232,7 @@ public final class MemoryPressure implements Memory.Guard {
         return reclaim(wanted, true) || defragment(wanted) || recover(wanted) || defragment(wanted) || isFree(bytes);
     }
 
-    // ------------------------------------------------------------------ the steps
+    // ---- Freeing memory during a shortage
 
     private boolean recover(long bytes) {
         return reclaim(bytes, bytes > use.budget().marginBytes())

@@ -21,7 +21,9 @@ public final class WriteThrottle {
         this.memory = keyspace.memory();
     }
 
-    /// @param isBehind eviction has run out of time, and has more keys to delete
+    /// Records whether eviction is still freeing memory.
+    ///
+    /// @param isBehind whether eviction has run out of time, and has more keys to delete
     public void evicting(boolean isBehind) {
         isEvicting = isBehind;
         hasHeldWrite = false;

@@ -41,6 +41,8 @@ public final class PsyncHandler {
         this.membership = membership;
     }
 
+    /// Starts a partial resync or a full sync for the calling client.
+    ///
     /// @throws ErrorReply the client cannot become a replica now
     public void sync(Invocation in) {
         Client client = in.client();

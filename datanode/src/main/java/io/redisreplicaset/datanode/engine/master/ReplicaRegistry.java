@@ -82,6 +82,8 @@ public final class ReplicaRegistry {
         memoryLimits.pressure().dropsReplicasBy(this::dropFurthestBehind);
     }
 
+    /// Sets the callback for RDB transfers that are no longer needed.
+    ///
     /// @param unwanted called to cancel an RDB transfer when its replica disconnects
     void onTransferAbandoned(Consumer<FullSyncTransfer> unwanted) {
         abandonedTransferListener = unwanted;
@@ -149,7 +151,7 @@ public final class ReplicaRegistry {
         emptySinceNanos = nanos;
     }
 
-    // ------------------------------------------------------------------ the stream
+    // ---- Sending the replication stream, and recording acks
 
     /// Sends the pending replication stream to every online replica, until its connection is full.
     ///
@@ -291,7 +293,7 @@ public final class ReplicaRegistry {
         }
     }
 
-    // ------------------------------------------------------------------ time
+    // ---- Sending keepalives, and disconnecting replicas on a timeout or buffer limit
 
     /// Sends keepalives, and disconnects replicas that have timed out or exceed their output buffer limit.
     public void tick(long nowNanos) {
@@ -364,7 +366,7 @@ public final class ReplicaRegistry {
                 settings.getLong(Directives.REPL_BACKLOG_BYTES));
     }
 
-    // ------------------------------------------------------------------ counts
+    // ---- Listing replicas, and counting those that are up to date
 
     private Collection<ReplicaSession> sessions() {
         List<ReplicaSession> sessions = new ArrayList<>(attached.size());

@@ -67,6 +67,8 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         roster.onTransferAbandoned(this::cancelTransfer);
     }
 
+    /// Sets how a background save is started for a full sync.
+    ///
     /// @param backgroundSave starts a snapshot that is also kept as this node's RDB file
     public void savesBy(Runnable backgroundSave) {
         save = backgroundSave;
@@ -154,7 +156,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         return groups.stream().anyMatch(group -> group.count(true) > 0);
     }
 
-    // ------------------------------------------------------------------ a snapshot begins, and ends
+    // ---- Attaching replicas to a snapshot, and handling its result
 
     @Override
     public boolean joins(SharedSnapshotFile file) {
@@ -235,7 +237,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         }
     }
 
-    // ------------------------------------------------------------------ RDB transfers
+    // ---- Sending the RDB to replicas
 
     private void advanceTransfers() {
         for (ReplicaGroup group : List.copyOf(groups)) {

@@ -14,6 +14,8 @@ public interface Heartbeats {
         /// The arguments of the next REPLICASET HEARTBEAT.
         List<String> requestArguments();
 
+        /// Handles a peer's reply to a heartbeat.
+        ///
         /// @param askedAtNanos when the heartbeat request was sent
         void answered(String peerName, long askedAtNanos, HeartbeatAnswer answer);
 

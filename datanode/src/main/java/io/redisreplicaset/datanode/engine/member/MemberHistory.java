@@ -56,7 +56,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
                 && !membership.source().isRelaying();
     }
 
-    // ------------------------------------------------------------------ the upstream
+    // ---- Accepting and acknowledging data from this node's upstream
 
     @Override
     public Optional<ReplicaHello> hello() {
@@ -170,7 +170,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         machine.watchers().push(machine.ports().replication().link().isSynced() ? "synced" : "link");
     }
 
-    // ------------------------------------------------------------------ replicas
+    // ---- Admitting this node's replicas, and recording their acks
 
     @Override
     public String onReplicaHello(ReplicaHello hello) {
@@ -207,7 +207,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         return membership == null ? Optional.empty() : membership.marker().map(HistoryMarker::render);
     }
 
-    // ------------------------------------------------------------------ external source
+    // ---- Importing from an external Redis server
 
     @Override
     public SourceSide side() {

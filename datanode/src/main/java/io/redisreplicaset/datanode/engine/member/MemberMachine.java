@@ -104,6 +104,8 @@ final class MemberMachine {
         applyEffects(boot.effects());
     }
 
+    /// Returns the state machine that decides this node's role.
+    ///
     /// @throws ErrorReply the data is still being loaded
     NodeMembership membership() {
         NodeMembership running = membershipIfLoaded();
@@ -207,7 +209,7 @@ final class MemberMachine {
         return waitsForDisk && writePath.aofBuffer().file().syncedOffset() < 0;
     }
 
-    // ------------------------------------------------------------------ effects
+    // ---- Executing the state machine's actions
 
     /// Executes the actions that the state machine returned for a REPLICASET command.
     ///
@@ -307,7 +309,7 @@ final class MemberMachine {
         applyEffects(membership().markerAppended(end, env.clock().nanos()));
     }
 
-    // ------------------------------------------------------------------ event loop
+    // ---- Releasing held replies from the event loop, and stopping
 
     private void releaseReplies() {
         if (holdsReplies && membership != null) {

@@ -89,7 +89,7 @@ final class MetaWriter {
                 }));
     }
 
-    /// @return the disk error; empty on success
+    /// Writes `node.meta`, and returns the disk error, or an empty string on success.
     private String tryToWrite(NodeMeta meta) {
         try {
             store.write(meta);

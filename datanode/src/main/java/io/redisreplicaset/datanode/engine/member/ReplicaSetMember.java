@@ -55,6 +55,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
             ClientService clients,
             Saves saves) {}
 
+    /// The storage for this node's election state, and the threads that use that storage.
+    ///
     /// @param worker a disk thread used only for `store`
     /// @param mainThread runs a task on the main thread and wakes the event loop
     public record MemberDisk(MetaStore store, DiskWorker worker, Executor mainThread) {}
@@ -239,7 +241,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         }
     }
 
-    // ------------------------------------------------------------------ gate
+    // ---- Deciding whether client reads and writes may run
 
     @Override
     public long writesOpenUntilNanos() {
@@ -271,7 +273,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         return Optional.of(busy);
     }
 
-    // ------------------------------------------------------------------ event loop
+    // ---- Handling timers and other event-loop callbacks
 
     @Override
     public void tick(long nowNanos) {
@@ -336,7 +338,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         machine.watchers().remove(client);
     }
 
-    // ------------------------------------------------------------------ shutdown
+    // ---- Requesting, cancelling and completing a shutdown
 
     @Override
     public boolean isMember() {

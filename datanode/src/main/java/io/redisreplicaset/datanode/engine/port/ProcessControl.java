@@ -10,7 +10,7 @@ public interface ProcessControl {
     /// Begins a graceful shutdown with a save once the running script has ended; see [#isShutdownPending].
     void shutdownAfterScript();
 
-    /// @return whether a pending shutdown was cancelled
+    /// Cancels a pending shutdown, and returns whether one was cancelled.
     boolean abortShutdown();
 
     /// Terminates the process immediately, without saving or cleaning up.

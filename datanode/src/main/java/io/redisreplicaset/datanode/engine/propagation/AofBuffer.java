@@ -68,7 +68,7 @@ public final class AofBuffer {
         file = writer;
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Buffering writes as commands run
 
     public boolean takesChanges() {
         return isOn && !isReplaying;
@@ -176,7 +176,7 @@ public final class AofBuffer {
         return waiting.bytes() + takenBytes;
     }
 
-    // ------------------------------------------------------------------ the file
+    // ---- Handing buffered writes to the AOF writer
 
     public long position() {
         return position;

@@ -31,6 +31,8 @@ public final class BackPressure {
         return isAtLimit() && !refuses;
     }
 
+    /// Checks that writes are not being rejected because of stalled replicas.
+    ///
     /// @throws ErrorReply -NOREPLICAS, if the replicas have stalled for so long that writes are rejected
     public void requireProgress() {
         if (refuses) {

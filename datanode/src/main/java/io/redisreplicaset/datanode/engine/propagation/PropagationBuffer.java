@@ -27,6 +27,8 @@ final class PropagationBuffer {
         return chunks.heapBytes() + last.length();
     }
 
+    /// Buffers one command for propagation.
+    ///
     /// @param arguments must not be modified afterwards: large ones are retained, not copied
     void add(byte[]... arguments) {
         add(new Rewrite(arguments));

@@ -26,6 +26,8 @@ enum FullSyncLoadMode {
     /// When checking whether the new data fits beside the old, 1/16 is added to its size for fragmentation.
     private static final int SPARE_DIVISOR = 16;
 
+    /// Chooses how to load the RDB, given the available memory.
+    ///
     /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]
     /// @param failedBeside whether the last attempt to load next to the old data ran out of memory
     static FullSyncLoadMode of(boolean mustKeepData, long copyBytes, boolean failedBeside, LoadMemoryBudget budget) {

@@ -30,7 +30,7 @@ public interface ReplicationSink {
     /// Receives each warning that the replication link logs.
     void warned(String line);
 
-    // ------------------------------------------------------------------ full sync
+    // ---- Accepting or refusing a full sync
 
     /// Returns why a full sync at this ID and offset is rejected before the transfer; empty to accept it.
     Optional<String> fullSyncRefusal(Optional<ReplicationId> id, long offset);
@@ -40,7 +40,7 @@ public interface ReplicationSink {
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     UpstreamLoad beginFullSync(SnapshotFraming framing, Optional<ReplicationId> id, long offset);
 
-    // ------------------------------------------------------------------ the stream
+    // ---- Applying the replication stream
 
     /// Called when the upstream accepts a partial resync.
     ///

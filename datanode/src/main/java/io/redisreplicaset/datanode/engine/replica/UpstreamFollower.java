@@ -130,7 +130,7 @@ public final class UpstreamFollower {
         return running != null && running.isIrreversible();
     }
 
-    // ------------------------------------------------------------------ events and actions
+    // ---- Feeding events to the link's state machine, and executing its actions
 
     /// Feeds an event to the link state machine and executes the resulting actions and follow-up events.
     private void feed(LinkEvent event) {
@@ -225,7 +225,7 @@ public final class UpstreamFollower {
         stream = new UpstreamStream(env, stats, keyspace, pressure, engine, client, sink, membership);
     }
 
-    // ------------------------------------------------------------------ full sync
+    // ---- Loading the RDB of a full sync
 
     private void receive(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
         Optional<String> refusal = sink.fullSyncRefusal(id, offset);
@@ -265,7 +265,7 @@ public final class UpstreamFollower {
         }
     }
 
-    /// @return why the load failed
+    /// Clears the state of a failed RDB load, and returns why the load failed.
     private String endLoad() {
         String why = requireLoad().failure();
         load = null;
@@ -286,7 +286,7 @@ public final class UpstreamFollower {
         }
     }
 
-    // ------------------------------------------------------------------ input
+    // ---- Reading the upstream's handshake replies, RDB and replication stream
 
     /// Listens to one connection, and ignores its events once it is no longer the current one.
     private final class ConnectionListener implements UpstreamConnection.Listener {
@@ -473,7 +473,7 @@ public final class UpstreamFollower {
                 : LinkEvent.RequesterRole.REPLICA;
     }
 
-    // ------------------------------------------------------------------ acks
+    // ---- Sending acks and probes to the upstream
 
     /// Schedules an ack in response to REPLCONF GETACK.
     public void ackWanted() {
@@ -530,7 +530,7 @@ public final class UpstreamFollower {
         return stream != null && stream.hasToRequestCommit(offset);
     }
 
-    // ------------------------------------------------------------------ time
+    // ---- Running the link's timers from the event loop
 
     public void tick(long nowNanos) {
         if (link.state() != LinkState.NONE) {

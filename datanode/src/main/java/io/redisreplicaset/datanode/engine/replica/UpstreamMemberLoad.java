@@ -17,6 +17,8 @@ final class UpstreamMemberLoad implements UpstreamLoad {
 
     /// Chooses the load mode from the RDB metadata.
     interface Choice {
+        /// Returns the loader for an RDB with this metadata.
+        ///
         /// @throws Refusal if the RDB cannot be loaded; the old data is kept
         UpstreamLoad of(RdbMetadata facts) throws Refusal;
     }

@@ -81,7 +81,7 @@ final class Failover {
         };
     }
 
-    // ------------------------------------------------------------------ the command
+    // ---- Parsing and validating the FAILOVER command
 
     /// Replies immediately. INFO and ROLE show the failover's progress.
     void run(Invocation in) {
@@ -165,7 +165,7 @@ final class Failover {
                 session.isOnline() && session.ackedOffset() == lineage.offset());
     }
 
-    // ------------------------------------------------------------------ the stages
+    // ---- Waiting for a replica to catch up, then handing over or aborting
 
     private void enter(Stage next) {
         stage = next;
@@ -222,7 +222,7 @@ final class Failover {
         enter(new Stage.None());
     }
 
-    // ------------------------------------------------------------------ the target's side
+    // ---- Taking over as master, on the target replica
 
     /// `PSYNC <id> <offset> FAILOVER`: promotes this node at its master's request.
     void takeOver(Invocation in) {

@@ -207,7 +207,7 @@ public final class Replication
         return connected().info();
     }
 
-    // ------------------------------------------------------------------ start
+    // ---- Setting up replication at startup
 
     /// Returns a listener that restores the replication position from the RDB loaded at startup.
     public SnapshotLoad.Listener restoring() {
@@ -244,7 +244,7 @@ public final class Replication
         }
     }
 
-    // ------------------------------------------------------------------ roles
+    // ---- Switching between the master and replica roles
 
     @Override
     public boolean isReplica() {
@@ -296,7 +296,7 @@ public final class Replication
         env.log().notice("MASTER MODE enabled");
     }
 
-    // ------------------------------------------------------------------ replicas
+    // ---- Serving replication commands, such as PSYNC, REPLCONF and ROLE
 
     @Override
     public void sync(Invocation in) {
@@ -389,7 +389,7 @@ public final class Replication
         roster.dropAll();
     }
 
-    // ------------------------------------------------------------------ server state
+    // ---- Reporting replication health: stale data and too few replicas
 
     /// Whether this replica's link is down and `replica-serve-stale-data` is off.
     public boolean hidesStaleData() {
@@ -418,7 +418,7 @@ public final class Replication
                 .toList();
     }
 
-    // ------------------------------------------------------------------ snapshots
+    // ---- Supplying replication metadata for snapshots
 
     @Override
     public Optional<ReplicationPosition> position() {
@@ -430,7 +430,7 @@ public final class Replication
         return ports.membership().markerText();
     }
 
-    // ------------------------------------------------------------------ time
+    // ---- Running replication from the event loop, and reporting INFO fields
 
     @Override
     public void tick(long nowNanos) {

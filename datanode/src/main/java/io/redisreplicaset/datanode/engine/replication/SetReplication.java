@@ -49,7 +49,7 @@ final class SetReplication implements MemberReplication {
         this.becomeReplica = becomeReplica;
     }
 
-    // ------------------------------------------------------------------ actions
+    // ---- Executing the failover logic's replication actions
 
     @Override
     public void connectUpstream(Upstream upstream) {
@@ -123,7 +123,7 @@ final class SetReplication implements MemberReplication {
         follower.ackWanted();
     }
 
-    // ------------------------------------------------------------------ queries
+    // ---- Reporting the replication IDs, link state and replicas
 
     @Override
     public String replicationId() {

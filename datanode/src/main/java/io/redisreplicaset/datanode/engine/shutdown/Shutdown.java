@@ -238,6 +238,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         return isWaiting() ? Math.max(0, deadlineNanos - nowNanos) : Long.MAX_VALUE;
     }
 
+    /// Runs the last stage of shutdown: pauses writes, flushes the AOF, saves if required, and exits.
+    ///
     /// @throws ErrorReply the data could not be saved; the node keeps running
     private void finish() {
         // Pause writes. A write that ran after the final save would be acknowledged and then lost.

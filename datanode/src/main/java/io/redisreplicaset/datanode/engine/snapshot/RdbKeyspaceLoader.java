@@ -188,7 +188,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
         }
     }
 
-    // ------------------------------------------------------------------ RDB reader callbacks
+    // ---- Storing the keys and metadata that the RDB reader parses
 
     @Override
     public void auxBytes(String name, RdbString value) {

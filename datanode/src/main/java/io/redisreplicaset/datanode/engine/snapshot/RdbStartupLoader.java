@@ -46,6 +46,8 @@ public final class RdbStartupLoader implements EventLoopTask {
     /// @param load parses the bytes that `reader` reads from the file
     private record Run(Attempt attempt, BackgroundSnapshotReader reader, SnapshotLoad load, long startedNanos) {}
 
+    /// A scheduled attempt to load the RDB file.
+    ///
     /// @param atNanos when this load attempt is due
     private record Attempt(boolean dropsExpired, Listener listener, long atNanos) {}
 

@@ -25,6 +25,8 @@ public final class SnapshotAux {
 
     private final Map<String, String> values = new HashMap<>();
 
+    /// Writes a snapshot's aux fields, including any replication position.
+    ///
     /// @param usedBytes memory used by the data set
     public static void write(RdbWriter writer, RdbMetadataSource metadata, long nowMillis, long usedBytes) {
         writer.aux(RELEASE, ServerVersion.REDIS_COMPATIBLE);

@@ -33,6 +33,8 @@ final class SnapshotInfo {
         this.status = status;
     }
 
+    /// Adds the RDB loading and saving fields to INFO.
+    ///
     /// @param isSaving whether the running snapshot is saved to disk, rather than only sent to replicas
     void describe(InfoLines lines, boolean isSaving) {
         SnapshotLoad load = loads.loading();

@@ -88,7 +88,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         this.onStageChange = onStageChange;
     }
 
-    // ------------------------------------------------------------------ main thread
+    // ---- Monitoring and controlling the job, on the main thread
 
     Stage stage() {
         return stage;
@@ -123,7 +123,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         isCancelled = true;
     }
 
-    // ------------------------------------------------------------------ snapshot thread
+    // ---- Writing the keys, on the snapshot thread
 
     /// Runs one step of the snapshot. The first step opens the output file, each further step writes a block of
     /// keys, and the last completes the file.
@@ -176,7 +176,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         }
     }
 
-    /// @return whether the end of the snapshot was written
+    /// Writes about `STRIDE_BYTES` of the snapshot, and returns whether its end was written.
     private boolean writeStride() {
         long written = keysWritten;
         int until = writer.size() + STRIDE_BYTES;
@@ -199,7 +199,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
         return isLast;
     }
 
-    /// @return false if no keys remain
+    /// Starts writing the next key, or returns false if no keys remain.
     private boolean writeNext() {
         while (true) {
             DatabaseReader present = database;

@@ -341,6 +341,8 @@ public final class SnapshotLoad {
         target = dataset.keyspace();
     }
 
+    /// Checks that a database number in the RDB is within the `databases` setting.
+    ///
     /// @throws RdbFormatException the keyspace has no such database
     public static void requireDatabase(int index, Keyspace keyspace, long offset) throws RdbFormatException {
         if (index >= keyspace.databaseCount()) {

@@ -37,6 +37,8 @@ public final class SnapshotReload {
         this.isReplica = isReplica;
     }
 
+    /// Reloads the data set from the RDB file.
+    ///
     /// @param save save a new RDB first, instead of loading the existing file
     /// @param flush drop the current data; otherwise a duplicate key is an error
     /// @param merge without `flush`: a duplicate key gets the value from the RDB

@@ -162,7 +162,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         users.add(user);
     }
 
-    // ------------------------------------------------------------------ begin and end
+    // ---- Starting, finishing and cancelling snapshot jobs
 
     public boolean isIdle() {
         return running == null;
@@ -367,7 +367,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
-    // ------------------------------------------------------------------ monitoring the running job
+    // ---- Monitoring the running job for stalls and copy-on-write memory
 
     private void abortIfStalled(long nowNanos) {
         Running present = running;
@@ -424,7 +424,7 @@ public final class SnapshotScheduler implements EventLoopTask {
                 memory.ranOutOfBudget() ? present.budgetBytes : Math.max(present.heldBytes, memory.heldBySnapshot());
     }
 
-    // ------------------------------------------------------------------ INFO
+    // ---- Reporting snapshot progress for INFO
 
     /// The progress of a snapshot job.
     ///

@@ -19,6 +19,8 @@ final class SnapshotStallDetector {
         this.lastCheckNanos = nowNanos;
     }
 
+    /// Returns whether the snapshot job has made no progress for longer than `LIMIT_NANOS`.
+    ///
     /// @param stepsNow the snapshot job's progress counter
     boolean isStalled(long stepsNow, long nowNanos) {
         if (stepsNow != steps || nowNanos - lastCheckNanos > PROCESS_PAUSE_NANOS) {

@@ -58,6 +58,8 @@ final class SnapshotStatus {
         lastGoodNanos = clock.nanos();
     }
 
+    /// Records a failed RDB save.
+    ///
     /// @param why a user-facing reason for the failed save
     void failed(String why) {
         lastFailed = true;

@@ -15,6 +15,8 @@ record SnapshotThrottle(boolean isHurried, long delayNanos) {
     private static final int HURRY_PART = 4;
     private static final int DELAY_PART = 2;
 
+    /// Computes the throttling for the current use of copy-on-write memory.
+    ///
     /// @param heldBytes the snapshot's current copy-on-write memory
     /// @param budgetBytes the limit for that memory
     static SnapshotThrottle of(long heldBytes, long budgetBytes) {

@@ -79,7 +79,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         scheduler.register(this);
     }
 
-    // ------------------------------------------------------------------ blocking saves
+    // ---- Saves that block the main thread, such as SAVE
 
     @Override
     public void saveNow() {
@@ -115,7 +115,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
     }
 
-    // ------------------------------------------------------------------ saves in the background
+    // ---- Background saves (BGSAVE and save points), and their status
 
     @Override
     public String saveInBackground(boolean schedule, boolean isInTransaction) {

@@ -59,8 +59,10 @@ public final class Importer implements EventLoopTask {
         this.member = member;
     }
 
-    // ------------------------------------------------------------------ commands from the coordinator
+    // ---- Handling the coordinator's commands to connect, disconnect and cut over
 
+    /// Sets the external server's address and credentials, and resets the import session if they changed.
+    ///
     /// @throws IllegalArgumentException the certificates or the key can't be used
     void link(SourceAccess access) {
         if (sourceConfig.filter(known -> known.access().equals(access)).isEmpty()) {
@@ -113,7 +115,7 @@ public final class Importer implements EventLoopTask {
         return ports.lineage().history().id().hex().substring(0, 8);
     }
 
-    // ------------------------------------------------------------------ event loop
+    // ---- Running the import from the event loop
 
     @Override
     public void tick(long nowNanos) {
@@ -172,7 +174,7 @@ public final class Importer implements EventLoopTask {
         return hasAppended ? 0 : session.get().nanosUntilNextRun(nowNanos);
     }
 
-    // ------------------------------------------------------------------ status
+    // ---- Reporting the import's status
 
     /// The import status; empty unless this node is the master of a replica set that takes part in an import.
     public Optional<SourceReport> report() {

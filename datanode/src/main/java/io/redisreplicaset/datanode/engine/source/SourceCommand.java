@@ -31,6 +31,8 @@ public final class SourceCommand {
         this.password = password;
     }
 
+    /// Runs one `REPLICASET SOURCE` subcommand.
+    ///
     /// @throws ErrorReply if the command is rejected; nothing has changed then
     public void run(Invocation in, long epoch) {
         SourceSide side = member.side();

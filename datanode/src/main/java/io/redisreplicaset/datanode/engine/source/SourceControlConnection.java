@@ -28,6 +28,8 @@ final class SourceControlConnection {
             List.of(List.of("INFO", "replicaset"), List.of("INFO", "replication"));
 
     interface Listener {
+        /// Handles the result of a batch of commands, and the INFO reply that followed.
+        ///
         /// @param refusal the first error reply to the commands; empty if there was none
         void onReply(Optional<String> refusal, SourceInfo info);
 

@@ -28,6 +28,8 @@ public record SourcePorts(
 
     /// Opens connections to the external Redis server being imported.
     public interface Network {
+        /// Returns a connector to the external Redis server.
+        ///
         /// @throws IllegalArgumentException if the TLS certificates or the key are invalid
         UpstreamConnection.Connector to(SourceAccess access);
     }

@@ -22,6 +22,8 @@ public record SourceReport(
     /// imported, which is not trusted.
     private static final int MAX_ERROR_CHARS = 400;
 
+    /// The state and lag of the replication link to the external server.
+    ///
     /// @param state `none`, `down`, `sync`, `up` or `diverged`
     /// @param error empty if there is no error
     public record Link(String state, String error, long lagBytes, long lagMillis) {

@@ -98,7 +98,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         isOver = true;
     }
 
-    // ------------------------------------------------------------------ event loop
+    // ---- Driving the connections to the external server from the event loop
 
     void tick(long nowNanos) {
         if (!isLeaving && sink.isCurrent()) {
@@ -181,7 +181,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         cutover.ifPresent(attempt -> attempt.lost(why, env.clock().nanos()));
     }
 
-    // ------------------------------------------------------------------ the cut-over
+    // ---- Cutting over: moving writes from the external server to this set
 
     /// Starts moving writes from the external Redis server to this replica set. If `fences` is true, that server is
     /// closed for writes. A repeated call does nothing, but one with another `fences` value starts over.
@@ -217,7 +217,7 @@ final class SourceSession implements SourceControlConnection.Listener {
         }
     }
 
-    // ------------------------------------------------------------------ status
+    // ---- Reporting the status of the link and the cut-over
 
     private boolean isStreaming() {
         return follower.link().isConnected();

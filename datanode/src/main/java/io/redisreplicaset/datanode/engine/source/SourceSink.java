@@ -122,7 +122,7 @@ final class SourceSink implements ReplicationSink {
         warning = line.replace("MASTER", "the source").replace("master", "source");
     }
 
-    // ------------------------------------------------------------------ full sync
+    // ---- Accepting or refusing a full sync from the external server
 
     @Override
     public Optional<String> fullSyncRefusal(Optional<ReplicationId> id, long offset) {
@@ -187,7 +187,7 @@ final class SourceSink implements ReplicationSink {
         }
     }
 
-    // ------------------------------------------------------------------ the stream
+    // ---- Applying and forwarding the external server's replication stream
 
     @Override
     public void resumed(Optional<ReplicationId> id) {

@@ -46,6 +46,8 @@ public final class Functions implements FunctionControl {
         this.memoryUse = memoryUse;
     }
 
+    /// Sets the callback that supervises running functions.
+    ///
     /// @param task called periodically while a function runs; it may abort the function
     public void whileRunning(Runnable task) {
         whileRunning = task;
@@ -84,7 +86,7 @@ public final class Functions implements FunctionControl {
         }
     }
 
-    // ------------------------------------------------------------------ libraries
+    // ---- Loading and replacing function libraries
 
     @Override
     public FunctionLibraries libraries() {
@@ -130,7 +132,7 @@ public final class Functions implements FunctionControl {
         loadingEndsNanos = clock.nanos() + maxNanos;
     }
 
-    // ------------------------------------------------------------------ snapshots
+    // ---- Writing and reading function libraries in RDB files
 
     /// Writes all function libraries after the RDB header.
     public void write(KeyWriter writer) {

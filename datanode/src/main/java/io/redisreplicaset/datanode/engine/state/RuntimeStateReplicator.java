@@ -70,6 +70,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         evalWindowNanos = clock.nanos();
     }
 
+    /// Sets the condition under which this class must not write to the replication stream.
+    ///
     /// @param condition true while nothing may be added to the replication stream, for example during a planned
     ///     change of master
     public void streamIsHeldWhile(BooleanSupplier condition) {
@@ -99,7 +101,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         propagation.gather(database, REPLCONF, GETACK, ANY, Ascii.bytes(name), value);
     }
 
-    // ------------------------------------------------------------------ notify-keyspace-events
+    // ---- Replicating the notify-keyspace-events setting
 
     @Override
     public void eventsSet(Invocation in) {
@@ -180,7 +182,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         keyspaceEvents.configure(value);
     }
 
-    // ------------------------------------------------------------------ scripts
+    // ---- Replicating the script cache
 
     @Override
     public @Nullable Source script(String digest) {
@@ -224,7 +226,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
-    // ------------------------------------------------------------------ the stream, the AOF and snapshots
+    // ---- Saving and restoring this state: replication stream, AOF and snapshots
 
     @Override
     public void applyRecord(Invocation in) {

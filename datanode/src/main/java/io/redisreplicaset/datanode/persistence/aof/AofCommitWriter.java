@@ -19,6 +19,8 @@ public final class AofCommitWriter {
 
     private AofCommitWriter() {}
 
+    /// Adds the length and commit record lines around a batch of AOF commands.
+    ///
     /// @param before the commit record at the end of the file; null if there is none or it is unknown
     /// @param commitRecord the commit record to write; null for none
     /// @param offset the length of the file

@@ -128,6 +128,8 @@ public final class CommandWriter implements KeyWriter {
         }
     }
 
+    /// Writes one command as a RESP array.
+    ///
     /// @param words the arguments: byte arrays are written unchanged, other objects as their `toString`
     static void write(RespWriter to, Object... words) {
         to.array(words.length);

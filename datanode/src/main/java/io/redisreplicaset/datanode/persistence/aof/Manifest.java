@@ -13,6 +13,8 @@ public record Manifest(Optional<Part> base, List<Part> increments, List<Part> re
 
     private static final String INCREMENT = ".incr.aof";
 
+    /// One file of a multi-part AOF.
+    ///
     /// @param sequence base and incremental files are numbered separately, each from 1
     public record Part(String name, long sequence) {}
 

@@ -36,7 +36,7 @@ final class StreamRebuild {
         this.groups = stream.groups();
     }
 
-    /// @return false if nothing was left to write
+    /// Writes the next command that rebuilds the stream, or returns false if nothing was left to write.
     boolean writeNext() {
         if (!hasCounters) {
             writeEntryOrCounters();

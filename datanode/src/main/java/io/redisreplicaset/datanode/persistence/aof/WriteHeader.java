@@ -22,6 +22,8 @@ record WriteHeader(long bytes, long zeros, long syncedOffset) {
 
     private static final Pattern LINE = Pattern.compile(WORD + "(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) ([0-9a-f]{8})\r\n");
 
+    /// Encodes this annotation line, including its checksum.
+    ///
     /// @param offset the file offset at which the line starts
     byte[] lineAt(long offset) {
         String text = WORD + bytes + " " + zeros + " " + syncedOffset + " ";

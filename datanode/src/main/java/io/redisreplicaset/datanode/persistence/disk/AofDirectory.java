@@ -83,7 +83,7 @@ public final class AofDirectory {
         return directory.resolve(stem + ".damaged");
     }
 
-    // ------------------------------------------------------------------ loading
+    // ---- Finding and repairing the AOF files for loading
 
     /// Lists the AOF files to load; empty if there is no AOF. A single-file AOF from Redis before 7.0 becomes the base.
     public List<AofPart> findParts() throws IOException {
@@ -158,7 +158,7 @@ public final class AofDirectory {
         volume.remove(damageNote());
     }
 
-    // ------------------------------------------------------------------ appending
+    // ---- Appending to the incremental AOF file
 
     /// Reopens the loaded AOF for appending.
     public void resume() throws IOException {
@@ -184,6 +184,8 @@ public final class AofDirectory {
         return new AofIncrement(volume.open(file), length, block);
     }
 
+    /// Appends commands to the open incremental file, and fsyncs if `syncs` is true.
+    ///
     /// @throws IOException if the append failed; it may be retried, except after an [UncertainDiskException]
     public void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs)
             throws IOException {
@@ -206,7 +208,7 @@ public final class AofDirectory {
         }
     }
 
-    // ------------------------------------------------------------------ rewriting
+    // ---- Switching files and updating the manifest for a rewrite
 
     /// Switches to a new incremental AOF file. The caller must fsync the current one first, because only the last
     /// file of an AOF may be incomplete after a crash.

@@ -29,6 +29,8 @@ final class AofIncrement {
         return length;
     }
 
+    /// Appends commands and any commit record, and fsyncs if `syncs` is true.
+    ///
     /// @throws IOException if the append failed; it may be retried, except after an [UncertainDiskException]
     void append(List<ByteBuffer> commands, @Nullable AofCommitRecord commitRecord, boolean syncs) throws IOException {
         try {

@@ -63,7 +63,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         this.memoryDirectory = memoryDirectory;
     }
 
-    // ------------------------------------------------------------------ main thread
+    // ---- Requesting a save and adding readers, on the main thread
 
     /// Requests that the finished snapshot replace the named file. Call it before writing starts.
     public void saveAs(String fileName) {
@@ -94,7 +94,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         return tail;
     }
 
-    // ------------------------------------------------------------------ snapshot thread
+    // ---- Writing the RDB file, on the snapshot thread
 
     @Override
     public void begin() throws IOException {
@@ -232,7 +232,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         }
     }
 
-    // ------------------------------------------------------------------ the readers
+    // ---- Reading the RDB file for replicas
 
     /// The number of bytes written so far, and so available to readers.
     long length() {

@@ -7,7 +7,7 @@ import java.io.IOException;
 public interface SnapshotExecutor {
     /// A job that runs in steps.
     interface Job {
-        /// @return whether more steps remain
+        /// Runs the job's next step, and returns whether more steps remain.
         boolean step();
     }
 

@@ -28,6 +28,8 @@ public final class SnapshotFile {
         this.behind = new WriteBehind(temporary, file);
     }
 
+    /// Opens an empty temporary file that replaces `target` on commit.
+    ///
     /// @throws IOException with a message that names the file and the cause
     static SnapshotFile create(Volume volume, Path temporary, Path target) throws IOException {
         try {

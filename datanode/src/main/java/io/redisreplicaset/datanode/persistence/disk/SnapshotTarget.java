@@ -4,6 +4,8 @@ import java.io.IOException;
 
 /// The destination of a snapshot. Calls may block on disk I/O and are never concurrent.
 public interface SnapshotTarget {
+    /// Prepares the destination for the snapshot's first write.
+    ///
     /// @throws IOException with the file name and the cause; no file is left behind
     void begin() throws IOException;
 

@@ -30,12 +30,16 @@ public final class DumpPayload {
     /// Receives a payload in chunks.
     @FunctionalInterface
     public interface Sink {
+        /// Receives the next chunk of the DUMP payload.
+        ///
         /// @param buffer valid only during this call
         void take(byte[] buffer, int offset, int count);
     }
 
     private DumpPayload() {}
 
+    /// Writes the key's value to `sink` as a DUMP payload.
+    ///
     /// @param compressesStrings whether to compress strings if that saves space
     public static void write(StoredKey key, boolean compressesStrings, Sink sink) {
         RdbOutput out = new RdbOutput(compressesStrings);

@@ -18,6 +18,8 @@ final class ElementsFormat {
 
     private ElementsFormat() {}
 
+    /// Starts writing a collection: its count, then its elements.
+    ///
     /// @return the unwritten remainder, or null if the value is complete
     static @Nullable ValueContinuation write(ElementIterator elements, RdbType type, RdbOutput out) {
         out.length(elements.size());

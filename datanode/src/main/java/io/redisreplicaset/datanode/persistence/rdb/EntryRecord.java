@@ -40,6 +40,8 @@ final class EntryRecord implements RdbRecord {
         hasModuleMetadata = true;
     }
 
+    /// Sets the next value's type from its RDB type byte.
+    ///
     /// @param offset the position of the type byte in the snapshot
     void type(int itsByte, int version, long offset) {
         type = RdbType.of(itsByte, version);

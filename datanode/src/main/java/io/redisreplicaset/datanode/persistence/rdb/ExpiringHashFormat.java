@@ -22,6 +22,8 @@ final class ExpiringHashFormat {
 
     private ExpiringHashFormat() {}
 
+    /// Starts writing a hash with field TTLs, in the format of Redis 7.4.
+    ///
     /// @return the unwritten remainder, or null if the value is complete
     static @Nullable ValueContinuation write(StoredKey key, RdbOutput out) {
         ElementIterator fields = key.elements();

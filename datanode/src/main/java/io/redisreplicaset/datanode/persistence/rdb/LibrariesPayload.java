@@ -11,12 +11,16 @@ public final class LibrariesPayload {
     /// Receives each decoded library.
     @FunctionalInterface
     public interface LibrarySink {
+        /// Receives the source code of one library in the payload.
+        ///
         /// @throws RdbFormatException if the library is rejected
         void library(byte[] source) throws RdbFormatException;
     }
 
     private LibrariesPayload() {}
 
+    /// Serializes the libraries as a FUNCTION DUMP payload.
+    ///
     /// @param compressesStrings whether to compress the source code if that saves space
     public static byte[] write(List<byte[]> sources, boolean compressesStrings) {
         RdbOutput out = new RdbOutput(compressesStrings);

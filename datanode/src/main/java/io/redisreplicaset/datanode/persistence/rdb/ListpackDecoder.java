@@ -40,7 +40,7 @@ final class ListpackDecoder implements CompactEncodingReader {
         return true;
     }
 
-    /// @return the entry's size in bytes, excluding the backlen
+    /// Decodes one listpack entry, and returns its size in bytes, excluding the backlen.
     private int read(int kind, RdbString into) throws RdbFormatException {
         int size = 1;
         if (kind < 0x80) {

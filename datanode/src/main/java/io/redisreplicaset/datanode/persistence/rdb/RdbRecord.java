@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 ///
 /// An instance is reused for all records of its kind: [#begin] resets it.
 interface RdbRecord {
-    /// @return the first token to read
+    /// Resets this parser for a new record, and returns the first token to read.
     Token begin();
 
     /// Consumes the token that was just read.

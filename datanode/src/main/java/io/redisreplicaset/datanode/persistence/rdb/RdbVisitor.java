@@ -131,6 +131,8 @@ public interface RdbVisitor {
         /// @param added the number of entries ever added, or -1 if unknown
         void metadata(long length, StreamId last, StreamId highestDeleted, long added) throws RdbFormatException;
 
+        /// Receives one of the stream's consumer groups.
+        ///
         /// @param isCounted whether the group's entries-read counter is known
         void group(byte[] name, StreamId last, boolean isCounted, long read) throws RdbFormatException;
 

@@ -61,6 +61,8 @@ public final class RdbWriter implements KeyWriter {
         begin(false);
     }
 
+    /// Writes the RDB header, whose version depends on whether field TTLs are used.
+    ///
     /// @param hasFieldTimes whether any hash has field TTLs
     public void begin(boolean hasFieldTimes) {
         version = versionOf(hasFieldTimes);

@@ -36,6 +36,8 @@ final class StreamFormat extends CollectionContinuation {
         this.groups = stream.groups();
     }
 
+    /// Starts writing a stream to the RDB.
+    ///
     /// @return the unwritten remainder, or null if the value is complete
     static @Nullable ValueContinuation write(StreamReader stream, RdbOutput out) {
         out.length(stream.nodeCount());

@@ -17,6 +17,8 @@ final class StringFormat {
         return writeBytes(value, out);
     }
 
+    /// Writes a string value, or only the length of one that exceeds a chunk.
+    ///
     /// @return the unwritten remainder, or null if the value is complete
     static @Nullable ValueContinuation writeBytes(StoredBytes value, RdbOutput out) {
         int length = value.length();

@@ -30,6 +30,8 @@ public record FailoverRequest(Optional<Address> target, long timeoutNanos, boole
         }
     }
 
+    /// A replica that FAILOVER could promote.
+    ///
     /// @param isOnline whether the replica's full sync, if it needed one, has been sent
     /// @param isCaughtUp whether the replica has acknowledged the entire replication stream
     public record Candidate(Address address, boolean isOnline, boolean isCaughtUp) {}

@@ -11,9 +11,14 @@ public final class SnapshotSharing {
 
     private SnapshotSharing() {}
 
-    /// @param supportsEofMark whether the replica supports EOF marks, and so can receive a snapshot while it is written
+    /// A replica that is waiting for a full sync's snapshot.
+    ///
+    /// @param supportsEofMark whether the replica supports EOF marks, and so can receive a snapshot while it is
+    ///     written
     public record Waiting(boolean supportsEofMark, long sinceNanos) {}
 
+    /// The diskless sync settings that decide when a snapshot starts.
+    ///
     /// @param whileWritten `repl-diskless-sync`
     /// @param delayNanos how long a diskless sync waits for more replicas
     /// @param enoughReplicas stop waiting once this many replicas are queued; 0 to disable

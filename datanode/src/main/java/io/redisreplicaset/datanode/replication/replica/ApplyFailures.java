@@ -43,7 +43,7 @@ final class ApplyFailures {
         }
     }
 
-    /// @return the backoff before reconnecting, in nanoseconds
+    /// Records a failure, and returns the backoff before reconnecting, in nanoseconds.
     long failed(String what) {
         backoffNanos = last.isEmpty() ? 0 : Math.clamp(backoffNanos * 2, INITIAL_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
         last = what;

@@ -51,7 +51,7 @@ final class BaseLibrary {
                 .add("xpcall", NativeFunction.guardWithHandler());
     }
 
-    // ------------------------------------------------------------------ errors
+    // ---- Raising errors: assert and error
 
     private static LuaValue[] assertion(Call call) {
         if (call.any(1).isTrue()) {
@@ -78,7 +78,7 @@ final class BaseLibrary {
         throw new LuaError(text.withPrefix(place, call.meter()));
     }
 
-    // ------------------------------------------------------------------ memory
+    // ---- Reporting memory use, and collectgarbage
 
     /// Returns a constant: scripts expect a number, but the process's real memory usage is not exposed to them.
     private static double usedKilobytes() {
@@ -96,7 +96,7 @@ final class BaseLibrary {
         };
     }
 
-    // ------------------------------------------------------------------ tables
+    // ---- Table iteration, metatables and raw access
 
     private static LuaValue[] next(Call call) {
         return call.table(1).next(call.get(2));
@@ -136,7 +136,7 @@ final class BaseLibrary {
         return Call.results(table);
     }
 
-    // ------------------------------------------------------------------ lists of values
+    // ---- Handling multiple values: select and unpack
 
     private static LuaValue[] select(Call call) {
         if (call.get(1) instanceof LuaString sign && sign.length() > 0 && sign.at(0) == '#') {
@@ -168,7 +168,7 @@ final class BaseLibrary {
         return values;
     }
 
-    // ------------------------------------------------------------------ numbers and text
+    // ---- Converting values: tonumber and tostring
 
     private static LuaValue[] toNumber(Call call) {
         long base = call.integer(2, 10);

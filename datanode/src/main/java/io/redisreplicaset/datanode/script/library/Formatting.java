@@ -112,7 +112,7 @@ final class Formatting {
         return flags.indexOf(flag) >= 0;
     }
 
-    // ------------------------------------------------------------------ numbers
+    // ---- Formatting integers and floating-point numbers
 
     private static long unsigned(double number) {
         return number >= 0x1p63 ? LuaNumber.asLong(number - 0x1p63) ^ Long.MIN_VALUE : LuaNumber.asLong(number);
@@ -176,7 +176,7 @@ final class Formatting {
         return isUnusual ? padded(sign + digits) : withZeros(sign, digits);
     }
 
-    // ------------------------------------------------------------------ strings
+    // ---- Padding and quoting strings
 
     private String padded(String text) {
         String blanks = " ".repeat(Math.max(0, width - text.length()));

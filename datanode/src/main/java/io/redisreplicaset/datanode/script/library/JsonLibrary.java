@@ -88,7 +88,7 @@ final class JsonLibrary {
         }
     }
 
-    // ------------------------------------------------------------------ settings
+    // ---- Reading and changing the cjson settings
 
     private LuaValue[] sparseArrays(Call call) {
         requireAtMost(call, 3);

@@ -76,7 +76,7 @@ final class JsonReader {
         return call.error("Expected " + what + " but found " + found + " at character " + (tokenAt + 1));
     }
 
-    // ------------------------------------------------------------------ structure
+    // ---- Parsing JSON values, objects and arrays
 
     private LuaValue element() {
         return switch (token) {
@@ -145,7 +145,7 @@ final class JsonReader {
         }
     }
 
-    // ------------------------------------------------------------------ tokens
+    // ---- Splitting JSON text into tokens
 
     private int peek(int ahead) {
         return at + ahead < json.length ? json[at + ahead] & 0xFF : 0;
@@ -269,7 +269,7 @@ final class JsonReader {
         return Token.T_NUMBER;
     }
 
-    // ------------------------------------------------------------------ strings
+    // ---- Decoding JSON strings and their escapes
 
     private Token string() {
         int end = ++at;

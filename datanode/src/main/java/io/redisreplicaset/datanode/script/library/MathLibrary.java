@@ -99,7 +99,7 @@ final class MathLibrary {
         return Call.results(LuaNumber.of(whole), LuaNumber.of(rest));
     }
 
-    // ------------------------------------------------------------------ random numbers
+    // ---- Generating random numbers: math.random and math.randomseed
 
     private static long seeded(int seed) {
         return ((long) seed << 16 & 0xFFFFFFFFFFFFL) + 0x330E;

@@ -30,6 +30,8 @@ final class MessagePackReader {
         this.at = from;
     }
 
+    /// Decodes MessagePack values from the call's first argument, starting at offset `from`.
+    ///
     /// @param limit the maximum number of values; 0 reads all, and omits the next offset from the results
     static LuaValue[] read(Call call, int limit, int from) {
         byte[] data = call.string(1).bytes();

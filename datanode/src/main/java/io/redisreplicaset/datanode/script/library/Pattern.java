@@ -48,6 +48,8 @@ final class Pattern {
         return true;
     }
 
+    /// Tries to match the pattern at one position in the text.
+    ///
     /// @param from the index in the text at which the match must start
     /// @param patternFrom the start index in the pattern
     /// @return the index after the match, or [#NOT_FOUND]
@@ -57,7 +59,7 @@ final class Pattern {
         return matchHere(from, patternFrom);
     }
 
-    // ------------------------------------------------------------------ captures
+    // ---- Recording and returning captures
 
     int captures() {
         return captures;
@@ -132,7 +134,7 @@ final class Pattern {
         return isSame ? at + length : NOT_FOUND;
     }
 
-    // ------------------------------------------------------------------ matching
+    // ---- Matching pattern items and repetitions
 
     /// A character of the pattern; 0 at its end.
     private int character(int at) {
@@ -266,7 +268,7 @@ final class Pattern {
         return !isInSet(before, next, end - 1) && isInSet(here, next, end - 1);
     }
 
-    // ------------------------------------------------------------------ classes of characters
+    // ---- Matching character classes and sets
 
     /// Returns the pattern index after the character or character class at `from`.
     private int classEnd(int from) {

@@ -138,7 +138,7 @@ final class StringLibrary {
         return Call.results(new LuaString(Arrays.copyOfRange(text.bytes(), (int) from - 1, (int) to)));
     }
 
-    // ------------------------------------------------------------------ patterns
+    // ---- Searching strings with Lua patterns
 
     private static LuaValue[] find(Call call, boolean wantsPosition) {
         LuaString text = call.string(1);

@@ -27,7 +27,7 @@ final class StructLibrary {
                 .add("size", StructLibrary::size);
     }
 
-    // ------------------------------------------------------------------ writing
+    // ---- Encoding values: struct.pack
 
     private static LuaValue[] pack(Call call) {
         StructFormat format = new StructFormat(call);
@@ -70,7 +70,7 @@ final class StructLibrary {
         }
     }
 
-    // ------------------------------------------------------------------ reading
+    // ---- Decoding and measuring values: struct.unpack and struct.size
 
     private static LuaValue[] unpack(Call call) {
         StructFormat format = new StructFormat(call);

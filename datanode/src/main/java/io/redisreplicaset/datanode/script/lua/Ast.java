@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 final class Ast {
     private Ast() {}
 
-    // ------------------------------------------------------------------ expressions
+    // ---- AST nodes for expressions
 
     sealed interface Expression {}
 
+    /// A literal value.
+    ///
     /// @param value nil, a boolean, a number or a string
     record Constant(LuaValue value) implements Expression {}
 
@@ -63,10 +65,12 @@ final class Ast {
 
     record Index(Expression key, int line) implements Suffix {}
 
+    /// The call part of an expression: the arguments, and any method name.
+    ///
     /// @param method the name in `value:method()`, or null for a plain call
     record Invocation(@Nullable LuaString method, List<Expression> arguments, int line) implements Suffix {}
 
-    // ------------------------------------------------------------------ statements
+    // ---- AST nodes for statements
 
     sealed interface Statement {}
 
@@ -90,6 +94,8 @@ final class Ast {
 
     record Branch(Expression condition, Block block) {}
 
+    /// A `for variable = start, limit, step` loop.
+    ///
     /// @param step null for the default step of 1
     record NumericFor(
             LocalVariable variable,
@@ -107,8 +113,10 @@ final class Ast {
 
     record Break(int line) implements Statement {}
 
-    // ------------------------------------------------------------------ functions and variables
+    // ---- AST nodes for functions and their variables
 
+    /// A function definition, or the top level of a script.
+    ///
     /// @param captures the variables captured from the enclosing function
     /// @param argumentTable the implicit `arg` variable of a vararg function
     /// @param makesArgumentTable whether to fill `arg`; as in Lua 5.1, only if the function does not use `...`

@@ -46,7 +46,7 @@ public final class Call {
         return get(index).isNil();
     }
 
-    // ------------------------------------------------------------------ results
+    // ---- Building the native function's results
 
     public static LuaValue[] nothing() {
         return NOTHING;
@@ -68,7 +68,7 @@ public final class Call {
         return new LuaValue[] {LuaString.of(latin)};
     }
 
-    // ------------------------------------------------------------------ errors
+    // ---- Building errors, such as for a bad argument
 
     /// Creates an error prefixed with the calling script's line.
     public LuaError error(String text) {
@@ -105,7 +105,7 @@ public final class Call {
         return arguments[index - 1];
     }
 
-    // ------------------------------------------------------------------ types
+    // ---- Reading arguments with type checks
 
     public double number(int index) {
         LuaNumber number = Operators.number(get(index));

@@ -39,7 +39,7 @@ final class CallCompiler {
         return new Subject("field", index.key() instanceof Constant(LuaString name) ? name.latin() : "?");
     }
 
-    // ------------------------------------------------------------------ indexes and calls
+    // ---- Compiling indexing and function calls
 
     /// Compiles an index or call expression into the next free VM register, and reserves that register.
     int value(Suffixed value) {
@@ -125,7 +125,7 @@ final class CallCompiler {
         out.free(target);
     }
 
-    // ------------------------------------------------------------------ lists of values
+    // ---- Compiling expression lists
 
     /// Compiles a Lua function call or `...` and keeps all its values for the next instruction, as for `g()` in
     /// `f(g())`.
@@ -181,7 +181,7 @@ final class CallCompiler {
         }
     }
 
-    // ------------------------------------------------------------------ assignments
+    // ---- Compiling assignments
 
     /// Compiles the assignment `target = value`.
     void assign(Expression target, Expression value, int line) {

@@ -28,7 +28,7 @@ final class Emitter {
         this.chunk = chunk;
     }
 
-    // ------------------------------------------------------------------ registers
+    // ---- Reserving and freeing registers
 
     /// Returns the first free register.
     int free() {
@@ -40,7 +40,7 @@ final class Emitter {
         free = from;
     }
 
-    /// @return the first reserved register
+    /// Reserves `count` consecutive registers, and returns the first.
     int reserve(int count) {
         int first = free;
         free += count;
@@ -56,14 +56,14 @@ final class Emitter {
         return length == 0 ? 0 : lines[length / Prototype.STRIDE - 1];
     }
 
-    // ------------------------------------------------------------------ instructions
+    // ---- Emitting instructions, and patching jumps
 
     /// The address of the next instruction.
     int here() {
         return length;
     }
 
-    /// @return the address of the new instruction
+    /// Appends an instruction, and returns its address.
     int emit(int line, int op, int a, int b, int c) {
         if (length + Prototype.STRIDE > code.length) {
             code = Arrays.copyOf(code, code.length * 2);
@@ -100,7 +100,7 @@ final class Emitter {
         code[jump + (isLoop ? 2 : 1)] = at;
     }
 
-    // ------------------------------------------------------------------ constants
+    // ---- Collecting constants and nested functions, and finishing the function
 
     /// Adds the value to the constant pool if necessary, and returns its operand.
     int constant(LuaValue value) {

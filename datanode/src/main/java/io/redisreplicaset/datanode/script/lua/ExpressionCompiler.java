@@ -31,7 +31,7 @@ final class ExpressionCompiler {
         return calls;
     }
 
-    // ------------------------------------------------------------------ one value
+    // ---- Compiling an expression to a single value
 
     int operand(Expression expression) {
         return switch (expression) {
@@ -117,7 +117,7 @@ final class ExpressionCompiler {
         };
     }
 
-    // ------------------------------------------------------------------ operators
+    // ---- Compiling unary and binary operators
 
     private void unary(Ast.Unary unary, int target) {
         int operand = operand(unary.operand());
@@ -188,7 +188,7 @@ final class ExpressionCompiler {
         };
     }
 
-    // ------------------------------------------------------------------ conditions
+    // ---- Compiling conditions to jumps
 
     /// Emits jumps that are taken if the condition is false.
     ///
@@ -231,7 +231,7 @@ final class ExpressionCompiler {
         return out.emit(last.line(), jump, 0, isSwapped ? right : left, isSwapped ? left : right);
     }
 
-    // ------------------------------------------------------------------ tables
+    // ---- Compiling table constructors
 
     @SuppressWarnings("ReferenceEquality") // the last field is found with ==, since fields can be equal
     private void table(Ast.TableFields table, int target) {

@@ -122,7 +122,7 @@ final class ExpressionParser {
         return new Ast.Varargs();
     }
 
-    // ------------------------------------------------------------------ variables, indexes and calls
+    // ---- Parsing variables, indexing and calls
 
     private Expression primary() {
         int line = lexer.line();
@@ -194,7 +194,7 @@ final class ExpressionParser {
         };
     }
 
-    // ------------------------------------------------------------------ tables
+    // ---- Parsing table constructors
 
     private Expression table() {
         int line = lexer.line();

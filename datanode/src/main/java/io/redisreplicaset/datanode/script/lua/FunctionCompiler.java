@@ -59,7 +59,7 @@ final class FunctionCompiler {
         visible.add(variable);
     }
 
-    // ------------------------------------------------------------------ blocks
+    // ---- Compiling blocks, and closing their scopes
 
     private void block(Block block) {
         int variables = visible.size();
@@ -109,7 +109,7 @@ final class FunctionCompiler {
         out.free(visible.isEmpty() ? 0 : visible.getLast().register + 1);
     }
 
-    // ------------------------------------------------------------------ variables
+    // ---- Compiling declarations, assignments and returns
 
     private void declaration(Ast.Declaration declaration) {
         int first = out.free();
@@ -153,7 +153,7 @@ final class FunctionCompiler {
         out.emit(statement.line(), isOpen ? Op.RETURN_OPEN : Op.RETURN, first, fixed, 0);
     }
 
-    // ------------------------------------------------------------------ conditions and loops
+    // ---- Compiling if statements and loops
 
     @SuppressWarnings("ReferenceEquality") // the last branch is found with ==, since branches can be equal
     private void condition(Ast.If statement) {

@@ -81,7 +81,7 @@ final class Interpreter {
         }
     }
 
-    // ------------------------------------------------------------------ values
+    // ---- Executing instructions that compute values
 
     private void step(Running frame, int op, int a, int b, int c) {
         LuaValue[] registers = frame.registers;
@@ -148,7 +148,7 @@ final class Interpreter {
         return new Closure(prototype, upvalues);
     }
 
-    // ------------------------------------------------------------------ jumps
+    // ---- Executing conditional jumps
 
     /// Returns the address of the instruction to run after the one at `at`. A backward jump is a loop iteration,
     /// and counts toward the next check for a timeout.
@@ -162,7 +162,7 @@ final class Interpreter {
         return target;
     }
 
-    // ------------------------------------------------------------------ calls and loops
+    // ---- Executing calls, varargs and for loops
 
     private void transfer(Running frame, int op, int a, int b) {
         switch (op) {
@@ -205,7 +205,7 @@ final class Interpreter {
         return ((LuaNumber) frame.registers[register]).value();
     }
 
-    /// @return whether the loop has any iterations
+    /// Starts a numeric `for` loop, and returns whether the loop has any iterations.
     private static boolean beginFor(Running frame, int a) {
         String[] names = {"initial value", "limit", "step"};
         for (int i = 0; i < names.length; i++) {

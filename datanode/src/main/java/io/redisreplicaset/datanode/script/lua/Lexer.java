@@ -71,7 +71,7 @@ final class Lexer {
         return isIt;
     }
 
-    // ------------------------------------------------------------------ errors
+    // ---- Building syntax errors
 
     /// Creates a syntax error that quotes the current token.
     LuaError error(String message) {
@@ -98,7 +98,7 @@ final class Lexer {
         return isControl ? "char(" + (int) word.charAt(0) + ")" : word;
     }
 
-    // ------------------------------------------------------------------ tokens
+    // ---- Scanning names, numbers, symbols and comments
 
     private int peek(int ahead) {
         return at + ahead < source.length ? source[at + ahead] & 0xFF : END;
@@ -245,7 +245,7 @@ final class Lexer {
         return Token.NUMBER;
     }
 
-    // ------------------------------------------------------------------ strings
+    // ---- Scanning quoted and long-bracket strings
 
     /// Returns the number of `=` in the opening bracket of a long string or comment, or -1 if none starts here.
     private int bracketLevel() {

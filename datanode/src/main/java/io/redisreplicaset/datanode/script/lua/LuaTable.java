@@ -74,7 +74,7 @@ public final class LuaTable extends LuaValue {
         return isReadOnly;
     }
 
-    // ------------------------------------------------------------------ reading
+    // ---- Looking up keys and the table's length
 
     public LuaValue get(LuaValue key) {
         if (key instanceof LuaNumber number) {
@@ -172,7 +172,7 @@ public final class LuaTable extends LuaValue {
         return from;
     }
 
-    // ------------------------------------------------------------------ iteration
+    // ---- Iterating over the table's entries
 
     /// Returns the slot at which iteration continues after `key`, or 0 if the key is nil.
     ///
@@ -223,7 +223,7 @@ public final class LuaTable extends LuaValue {
         return slot == NONE ? new LuaValue[] {LuaNil.NIL} : new LuaValue[] {keyAt(slot), valueAt(slot)};
     }
 
-    // ------------------------------------------------------------------ writing
+    // ---- Setting and inserting keys
 
     /// Sets an entry without invoking metamethods.
     ///
@@ -319,7 +319,7 @@ public final class LuaTable extends LuaValue {
         return NONE;
     }
 
-    // ------------------------------------------------------------------ growing
+    // ---- Resizing the array and hash parts
 
     /// Rehashes to fit one more key. The array part gets the largest power-of-two size that is more than half full.
     private void grow(LuaValue newKey) {

@@ -92,7 +92,7 @@ public final class LuaVm {
         return running.resumer == null;
     }
 
-    // ------------------------------------------------------------------ calls from outside
+    // ---- Calling Lua functions from Java
 
     /// Runs a compiled script.
     ///
@@ -153,7 +153,7 @@ public final class LuaVm {
         }
     }
 
-    // ------------------------------------------------------------------ calls and results
+    // ---- Entering call frames, and returning their results
 
     @Nullable
     Frame top() {
@@ -265,7 +265,7 @@ public final class LuaVm {
         return all;
     }
 
-    // ------------------------------------------------------------------ errors
+    // ---- Unwinding the stack on an error, and describing its location
 
     /// Pops frames until one catches the error.
     ///
@@ -342,7 +342,7 @@ public final class LuaVm {
         return running.top instanceof Running frame ? frame.prototype.subject(frame.at, operand) : null;
     }
 
-    // ------------------------------------------------------------------ pcall and coroutines
+    // ---- Running pcall, and resuming and suspending coroutines
 
     private void runIntrinsic(NativeFunction function, LuaValue[] arguments) {
         Call call = new Call(this, arguments);

@@ -7,7 +7,7 @@ public final class NativeFunction extends LuaFunction {
     /// The Java implementation of the function.
     @FunctionalInterface
     public interface Body {
-        /// @return the results, which must not be modified afterwards
+        /// Runs the function and returns its results, which must not be modified afterwards.
         LuaValue[] run(Call call);
     }
 

@@ -42,7 +42,7 @@ final class Operators {
         };
     }
 
-    // ------------------------------------------------------------------ metatables
+    // ---- Looking up metamethods, and building type errors
 
     /// Returns the value's metamethod for `event`, or `nil`.
     LuaValue meta(LuaValue value, LuaString event) {
@@ -59,6 +59,8 @@ final class Operators {
         return results.length == 0 ? LuaNil.NIL : results[0];
     }
 
+    /// Builds Lua's "attempt to …" error for a value of the wrong type.
+    ///
     /// @param operand the instruction operand to name in the message, or -1 for none
     private LuaError wrongType(LuaValue value, int operand, String action) {
         Subject subject = operand < 0 ? null : machine.operand(operand);
@@ -70,7 +72,7 @@ final class Operators {
         return wrongType(value, 0, "call");
     }
 
-    // ------------------------------------------------------------------ elements
+    // ---- Reading and assigning indexed elements
 
     LuaValue element(LuaValue object, LuaValue key) {
         LuaValue from = object;
@@ -128,7 +130,7 @@ final class Operators {
         throw new LuaError("loop in settable");
     }
 
-    // ------------------------------------------------------------------ arithmetic
+    // ---- Evaluating arithmetic and length operators
 
     LuaValue arithmetic(int op, LuaValue left, LuaValue right) {
         if (left instanceof LuaNumber one && right instanceof LuaNumber other) {
@@ -185,7 +187,7 @@ final class Operators {
         };
     }
 
-    // ------------------------------------------------------------------ comparison
+    // ---- Comparing values for equality and order
 
     @SuppressWarnings("ReferenceEquality") // __eq is not called for identical tables
     boolean areEqual(LuaValue left, LuaValue right) {
@@ -243,7 +245,7 @@ final class Operators {
                         : "attempt to compare " + one + " with " + other);
     }
 
-    // ------------------------------------------------------------------ strings
+    // ---- Concatenating strings
 
     /// Concatenates from right to left, the order in which Lua calls `__concat` metamethods.
     LuaValue concatenate(LuaValue[] parts) {

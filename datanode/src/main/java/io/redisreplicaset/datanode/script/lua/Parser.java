@@ -26,6 +26,8 @@ final class Parser {
         expressions = new ExpressionParser(this, lexer);
     }
 
+    /// Parses a whole script as the body of a vararg function.
+    ///
     /// @throws LuaError on a syntax error
     static Ast.Function parse(byte[] source, String chunk) {
         Parser parser = new Parser(source, chunk);
@@ -38,7 +40,7 @@ final class Parser {
         return scope;
     }
 
-    // ------------------------------------------------------------------ tokens
+    // ---- Consuming tokens, and enforcing the parser's limits
 
     void enter() {
         if (++levels > MAX_LEVELS) {
@@ -99,7 +101,7 @@ final class Parser {
         return lexer.errorWithoutToken(function + " has more than " + max + " " + what);
     }
 
-    // ------------------------------------------------------------------ blocks
+    // ---- Parsing blocks and their statements
 
     private boolean isAtEndOfBlock() {
         return switch (lexer.token()) {
@@ -287,7 +289,7 @@ final class Parser {
         };
     }
 
-    // ------------------------------------------------------------------ functions
+    // ---- Parsing function definitions
 
     private Statement function(int line) {
         lexer.advance();

@@ -88,6 +88,8 @@ public final class Admin implements EventLoopTask {
         this.limits = BusyLimits.of(env.settings());
     }
 
+    /// Starts serving probes and metrics, unless `admin-port` is 0.
+    ///
     /// @throws IOException the port can't be bound
     public void open() throws IOException {
         int port = (int) env.settings().getLong(Directives.ADMIN_PORT);

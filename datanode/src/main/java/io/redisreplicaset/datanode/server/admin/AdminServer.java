@@ -26,6 +26,8 @@ final class AdminServer {
         this.server = server;
     }
 
+    /// Binds the address, and starts serving probes and metrics.
+    ///
     /// @throws IOException the port can't be bound; the message names it
     static AdminServer start(
             InetSocketAddress address,

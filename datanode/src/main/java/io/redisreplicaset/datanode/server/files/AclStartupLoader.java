@@ -22,6 +22,8 @@ import java.util.Set;
 public final class AclStartupLoader {
     private AclStartupLoader() {}
 
+    /// Defines the configured ACL users.
+    ///
     /// @param lines the `user` directives of `redis.conf`
     /// @param directory the base directory for a relative `aclfile`
     /// @throws ConfigException users are defined in both files, or can't be read

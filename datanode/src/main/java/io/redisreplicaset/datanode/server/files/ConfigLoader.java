@@ -33,6 +33,8 @@ public final class ConfigLoader {
         this.errors = errors;
     }
 
+    /// Loads the directives of a config file and its includes.
+    ///
     /// @throws ConfigException a file can't be read or split into directives
     public void addFile(Path path) throws ConfigException {
         addFile(path, 0);

@@ -24,6 +24,8 @@ public final class PasswordFile {
 
     private PasswordFile() {}
 
+    /// Sets `requirepass` from the password file, and on a standalone node `masterauth` too.
+    ///
     /// @param path the password file; empty or null for none
     /// @throws ConfigException the file is unreadable or holds no valid password
     public static void apply(@Nullable String path, Settings settings) throws ConfigException {

@@ -20,6 +20,8 @@ public final class TimedFileTask {
 
     private @Nullable Future<?> last;
 
+    /// Runs a file operation on another thread, and waits for the result.
+    ///
     /// @throws IOException if the task fails or times out, or the previous task is still running
     public <T> T run(Callable<T> work) throws IOException {
         if (last != null && !last.isDone()) {

@@ -37,6 +37,8 @@ public record Membership(
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /// Creates the replica set components, if this node is configured as a member.
+    ///
     /// @return empty if `replicaset-id` is not set
     /// @throws IOException another process has locked the directory, or `node.meta` is corrupt
     /// @throws ConfigException the replica set settings conflict
@@ -110,6 +112,8 @@ public record Membership(
                 settings.getLong(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_PER_MILLI);
     }
 
+    /// Connects the failover logic to this node's replication, clients, snapshots and disk.
+    ///
     /// @param mainThread runs tasks on the main thread
     public void connect(Replication replication, Engine engine, Snapshots snapshots, Executor mainThread) {
         var memory = new ReplicaSetMember.MemberDisk(disk, new DiskThread("meta-disk"), mainThread);

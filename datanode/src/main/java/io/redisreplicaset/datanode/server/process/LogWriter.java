@@ -48,6 +48,8 @@ public final class LogWriter implements NodeLog {
         return log;
     }
 
+    /// Sets the lowest level that is logged.
+    ///
     /// @param word the value of `loglevel`
     public void level(String word) {
         isSilent = word.equals("nothing");

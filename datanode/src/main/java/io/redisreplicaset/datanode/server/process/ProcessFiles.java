@@ -12,6 +12,8 @@ import java.nio.file.Path;
 ///
 /// @param pidFile an empty path if there is none
 public record ProcessFiles(Path directory, Path pidFile) {
+    /// Validates the data directory, makes `dir` absolute, and determines the pid file's path.
+    ///
     /// @throws IOException the data directory is missing or not writable
     public static ProcessFiles prepare(Settings settings) throws IOException {
         Path directory = Path.of(settings.get(Directives.DIR)).toAbsolutePath().normalize();

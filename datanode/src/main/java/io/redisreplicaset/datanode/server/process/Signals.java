@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 public final class Signals {
     private Signals() {}
 
+    /// Installs the handlers for the shutdown signals.
+    ///
     /// @param listener receives `SIGTERM` or `SIGINT`, on a separate thread
     public static void handle(Consumer<String> listener) {
         handle(listener, "TERM", "INT");

@@ -94,6 +94,8 @@ public final class SystemMemory implements EventLoopTask {
         }
     }
 
+    /// Checks that the heap is large enough for `maxclients` connections.
+    ///
     /// @throws ConfigException `maxclients` is more than the heap holds
     public static void requireHeapForClients(Settings settings) throws ConfigException {
         long max = maxClients(settings);

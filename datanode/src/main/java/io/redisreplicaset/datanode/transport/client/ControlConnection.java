@@ -106,7 +106,7 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ the standby thread answers
+    // ---- Answering on the standby thread while the main thread is busy
 
     synchronized void answerIfBusy() {
         BusyResponder.Login state = login;
@@ -169,7 +169,7 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ the main thread answers
+    // ---- Passing requests to the main thread, and taking them back
 
     private void deliver(ClientSession session, IoThreadBridge handover, ChannelHandlerContext ofSession) {
         byte[] bytes;
@@ -222,7 +222,7 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ closing
+    // ---- Handling end of input, disconnects and errors
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {

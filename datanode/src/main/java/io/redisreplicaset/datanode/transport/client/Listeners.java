@@ -51,6 +51,8 @@ public final class Listeners {
     /// Linux's socket option 26 at level `IPPROTO_IPV6`.
     private static final ChannelOption<Integer> IPV6_V6ONLY = new IntegerUnixChannelOption("IPV6_V6ONLY", 41, 26);
 
+    /// An address and port to listen on.
+    ///
     /// @param port the directive that configures this port
     private record Endpoint(BindAddress address, int number, Directive<Long> port) {}
 
@@ -233,6 +235,8 @@ public final class Listeners {
         return text.toString();
     }
 
+    /// Builds the Netty server bootstrap for a port that serves clients directly.
+    ///
     /// @param tls for a TLS port, whether to serve or reject clients that connect without TLS; empty for a
     ///     plaintext port
     private ServerBootstrap bootstrap(Optional<TlsDetectionHandler.Plain> tls) {

@@ -107,7 +107,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         }
     }
 
-    // ------------------------------------------------------------------ routing and timeouts
+    // ---- Routing the client to the master, or timing out
 
     /// Connects a waiting client to the master once one is known, and enforces the timeouts. Called periodically.
     void poll(MasterRoute route, long nowNanos) {
@@ -221,7 +221,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         port.unregister(this);
     }
 
-    // ------------------------------------------------------------------ events from the master
+    // ---- Handling replies and events from the master's connection
 
     @Override
     public void onAccepted() {
@@ -349,7 +349,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         return open;
     }
 
-    // ------------------------------------------------------------------ events from the client
+    // ---- Handling requests and events from the client's connection
 
     /// Pauses or resumes reading from the client. Reading stays off once the client has closed its sending side,
     /// because a read would fail.

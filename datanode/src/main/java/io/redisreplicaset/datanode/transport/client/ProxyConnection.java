@@ -58,7 +58,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         /// The master has rejected the client or is unreachable.
         void refused(String why);
 
-        /// @param bytes the listener must release them
+        /// Receives a chunk of a frame from the master.
+        ///
+        /// @param bytes the payload, which the listener must release
         void onFrame(ProxyFrame kind, ByteBuf bytes);
 
         /// All currently available replies have been read.
@@ -147,7 +149,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         return open;
     }
 
-    // ------------------------------------------------------------------ login and handshake
+    // ---- Logging in, and asking the master to accept the client
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
@@ -221,7 +223,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ relaying
+    // ---- Relaying bytes between the client and the master
 
     /// Queues client input for the master, and takes ownership of the buffer.
     void send(ByteBuf bytes) {

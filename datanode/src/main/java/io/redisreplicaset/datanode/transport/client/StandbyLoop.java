@@ -125,7 +125,7 @@ final class StandbyLoop {
         return new HeldInput(heldBytes);
     }
 
-    // ------------------------------------------------------------------ new connections
+    // ---- Accepting connections, and handing clients to the main thread
 
     /// Creates the Netty handler that accepts new connections.
     ///
@@ -224,7 +224,7 @@ final class StandbyLoop {
         }
     }
 
-    // ------------------------------------------------------------------ control connections
+    // ---- Serving operator and heartbeat connections
 
     void add(ControlConnection connection) {
         connections.add(connection);

@@ -126,7 +126,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         ChannelActions.onFailure(opening, () -> fail(Failure.CONNECTING));
     }
 
-    // ------------------------------------------------------------------ requests
+    // ---- Sending AUTH, SELECT and the keys to the target server
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
@@ -200,7 +200,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ replies
+    // ---- Reading the target server's replies
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -244,7 +244,7 @@ final class MigrateConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    // ------------------------------------------------------------------ closing
+    // ---- Closing the connection, and handling timeouts and errors
 
     /// Closes the connection if it has been idle too long, or its transfer has ended or timed out.
     void closeIfTimedOut(long nowNanos, long idleNanos) {

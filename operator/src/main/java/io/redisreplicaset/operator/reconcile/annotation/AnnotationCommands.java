@@ -121,6 +121,8 @@ public final class AnnotationCommands {
         return refusals;
     }
 
+    /// Removes an annotation, provided that its value has not changed since the set was read.
+    ///
     /// @return the error message if the API server rejects the removal
     private Optional<String> tryToRemove(RedisReplicaSet set, String annotation) {
         Optional<String> value = annotation(set, annotation);

@@ -102,7 +102,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(isYoung ? FAST_POLL : SLOW_POLL);
     }
 
-    /// @return whether the backup needs another reconcile
+    /// Advances the backup by one step, and returns whether another reconcile is needed.
     private boolean step(RedisReplicaSetBackup backup) {
         Optional<RedisReplicaSet> set = Optional.ofNullable(client.resources(RedisReplicaSet.class)
                 .inNamespace(backup.getMetadata().getNamespace())
@@ -203,7 +203,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         }
     }
 
-    /// @return false if the backup has changed since it was read
+    /// Replaces the backup's status, or returns false if the backup has changed since it was read.
     static boolean replaceStatus(KubernetesClient client, RedisReplicaSetBackup read, BackupStatus status) {
         RedisReplicaSetBackup next = new RedisReplicaSetBackup();
         next.setMetadata(read.getMetadata());
@@ -212,7 +212,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         return writeUnlessConflict(() -> client.resource(next).updateStatus());
     }
 
-    /// @return true if the write succeeded, false on 409 Conflict
+    /// Runs an API write, and returns true on success or false on 409 Conflict.
     static boolean writeUnlessConflict(Runnable write) {
         try {
             write.run();

@@ -18,6 +18,8 @@ public final class PodWriteCache {
     /// expiry covers a watch event that it missed.
     static final Duration LIFETIME = Duration.ofSeconds(10);
 
+    /// A pod as the operator last wrote it.
+    ///
     /// @param at the time of the write, from `clock`
     private record Written(Pod pod, Instant at) {}
 

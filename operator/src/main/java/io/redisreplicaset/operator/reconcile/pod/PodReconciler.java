@@ -51,6 +51,8 @@ public final class PodReconciler {
         this.wallClock = wallClock;
     }
 
+    /// Reports new pod failures, and reconciles each of the set's pods, the master last.
+    ///
     /// @param image the data node image
     /// @param tls the TLS setup for new pods
     /// @param reportedFailures the pod failures already reported, by pod UID; updated in place

@@ -133,7 +133,7 @@ public final class TlsReconciler {
                         report.flatMap(_ -> secrets.deployed()).map(Credentials::notAfter));
     }
 
-    /// @return the reason why the certificate rollover is waiting, if it is
+    /// Advances the certificate rollover, and returns the reason if the rollover has to wait.
     private Optional<String> rollOver(RedisReplicaSet set, ClusterView view) {
         List<Pod> pods = setPods.of(set).stream()
                 .filter(pod -> TlsSetup.of(pod).hasTls())

@@ -57,6 +57,8 @@ public final class ChildObjects {
         this.metrics = metrics;
     }
 
+    /// Creates, updates or deletes the child objects to match the spec.
+    ///
     /// @return an error message for each object that the API server rejected
     /// @throws IllegalStateException if a required object exists but does not belong to this set
     public List<String> apply(RedisReplicaSet set) {

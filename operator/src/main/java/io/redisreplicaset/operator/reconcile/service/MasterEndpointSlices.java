@@ -145,6 +145,8 @@ public final class MasterEndpointSlices {
                 .forEach(stale -> write(stale.edit().withEndpoints(List.of()).build(), Optional.of(stale)));
     }
 
+    /// Creates the EndpointSlice, or updates the existing one if its resourceVersion still matches.
+    ///
     /// @return false if the write failed because `present` is stale
     private boolean write(EndpointSlice wanted, Optional<EndpointSlice> present) {
         ResourceID id = ResourceID.fromResource(wanted);

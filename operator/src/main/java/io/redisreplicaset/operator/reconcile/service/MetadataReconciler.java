@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 record MetadataReconciler(KubernetesClient client, SetEventSources sources, OperatorMetrics metrics) {
     private static final JsonMapper JSON = new JsonMapper();
 
+    /// Updates the user-defined metadata of the set's PVCs and EndpointSlices.
+    ///
     /// @return a message for each object whose change the API server refused
     List<String> reconcile(RedisReplicaSet set) {
         List<String> refusals = new ArrayList<>();

@@ -246,7 +246,7 @@ public final class PvcReconciler {
         return refusals;
     }
 
-    /// @return whether the PVC was patched
+    /// Applies a JSON merge patch unless the PVC is terminating, and returns whether the PVC was patched.
     private boolean change(PersistentVolumeClaim actual, Map<String, Object> patch, Consumer<String> refusal) {
         if (patch.isEmpty() || actual.getMetadata().getDeletionTimestamp() != null) {
             return false;

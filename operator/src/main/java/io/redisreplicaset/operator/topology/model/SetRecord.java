@@ -221,6 +221,8 @@ public record SetRecord(
                 durability);
     }
 
+    /// Returns a copy of this record with the given durability mode.
+    ///
     /// @param mode the durability mode reported by a master; empty keeps the recorded one
     public SetRecord withDurability(Optional<Durability> mode) {
         return new SetRecord(

@@ -20,10 +20,14 @@ import java.util.Optional;
 public final class ObservedChanges {
     private ObservedChanges() {}
 
+    /// The previous observation of one data node.
+    ///
     /// @param status the data node's last reported status
     /// @param wasLeaving whether its deletion had been requested
     public record LastSeen(NodeStatus status, boolean wasLeaving) {}
 
+    /// Returns Events for what changed on each data node since the previous observation.
+    ///
     /// @param lastSeen the previous observations, by data node name
     public static List<Action.Emit> ofNodes(Map<String, LastSeen> lastSeen, ClusterView view) {
         List<Action.Emit> events = new ArrayList<>();

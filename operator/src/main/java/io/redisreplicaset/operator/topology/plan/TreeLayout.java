@@ -32,6 +32,8 @@ final class TreeLayout {
     private final Set<Optional<String>> reachedZones = new HashSet<>();
     private final Map<String, String> parents = new HashMap<>();
 
+    /// Assigns each replica its upstream, breadth-first from the master.
+    ///
     /// @param replicas in the order of their ordinals
     TreeLayout(String master, List<String> replicas, int fanOut, KubernetesNodes hosts) {
         this.hosts = hosts;

@@ -11,6 +11,8 @@ import java.util.List;
 final class MemberUsers {
     private MemberUsers() {}
 
+    /// Checks that clients may change or delete the named user.
+    ///
     /// @throws ErrorReply if the operator manages this user
     static void requireUnmanaged(Invocation in, String name) {
         if (in.node().membership().isMember() && in.node().access().users().isManaged(name)) {

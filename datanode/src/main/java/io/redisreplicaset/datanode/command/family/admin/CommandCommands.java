@@ -181,7 +181,7 @@ final class CommandCommands {
         };
     }
 
-    // ------------------------------------------------------------------ keys of a command
+    // ---- Extracting a request's keys for COMMAND GETKEYS
 
     private static void getKeys(Invocation in, boolean withFlags) {
         CommandSpec spec = in.commands().named(Ascii.lowerCase(in.text(2)));

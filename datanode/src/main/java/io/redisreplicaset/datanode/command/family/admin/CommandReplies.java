@@ -13,7 +13,7 @@ import java.util.List;
 final class CommandReplies {
     private CommandReplies() {}
 
-    // ------------------------------------------------------------------ COMMAND INFO
+    // ---- Formatting a COMMAND INFO entry
 
     static void describe(RespWriter reply, CommandSpec spec) {
         reply.array(10);
@@ -49,7 +49,7 @@ final class CommandReplies {
         flags.forEach(reply::simple);
     }
 
-    // ------------------------------------------------------------------ COMMAND DOCS
+    // ---- Formatting a COMMAND DOCS entry
 
     static void document(RespWriter reply, CommandSpec spec) {
         reply.bulk(spec.name());
@@ -72,7 +72,7 @@ final class CommandReplies {
         reply.insertMapHeader(mark, pairs);
     }
 
-    /// @return the number of map entries written: 1, or 0 if the value is empty
+    /// Writes a map entry unless the value is empty, and returns the number of entries written: 1 or 0.
     private static int text(RespWriter reply, String name, String value) {
         if (value.isEmpty()) {
             return 0;

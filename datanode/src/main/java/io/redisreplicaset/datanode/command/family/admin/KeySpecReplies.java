@@ -22,7 +22,10 @@ final class KeySpecReplies {
             return new Step("index", "", List.of("index"), List.of(at));
         }
 
-        /// @param from the argument index at which the search for the keyword starts; negative to search backwards
+        /// Returns the `begin_search` step for keys that follow a keyword.
+        ///
+        /// @param from the argument index at which the search for the keyword starts; negative to search
+        ///     backwards
         static Step behind(String word, int from) {
             return new Step("keyword", word.toUpperCase(Locale.ROOT), List.of("startfrom"), List.of(from));
         }

@@ -153,6 +153,8 @@ final class LatencyCommands {
         in.reply().insertMapHeader(mark, count);
     }
 
+    /// Writes one command's entry in LATENCY HISTOGRAM.
+    ///
     /// @return the number of map entries written: 1, or 0 if the command has no histogram
     private static int distribution(RespWriter reply, CommandSpec spec) {
         @Nullable LatencyHistogram latencies = spec.stats().latencies();

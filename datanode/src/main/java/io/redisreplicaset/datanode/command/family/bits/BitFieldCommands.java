@@ -84,7 +84,7 @@ final class BitFieldCommands {
                 .runs(in -> run(in, false)));
     }
 
-    // ------------------------------------------------------------------ parsing
+    // ---- Parsing BITFIELD operations
 
     private static List<Step> parse(Invocation in) {
         List<Step> steps = new ArrayList<>();
@@ -160,7 +160,7 @@ final class BitFieldCommands {
         return BitCommands.checkedOffset(in, offset);
     }
 
-    // ------------------------------------------------------------------ execution
+    // ---- Running BITFIELD operations on the string
 
     private static void run(Invocation in, boolean mayWrite) {
         List<Step> steps = parse(in);
@@ -196,7 +196,7 @@ final class BitFieldCommands {
         }
     }
 
-    /// @return whether the operation modified the string
+    /// Runs one BITFIELD operation, writes its reply, and returns whether the string was modified.
     private static boolean execute(Invocation in, StoredKey key, Step step) {
         byte[] window = window(key.string(), step);
         int first = (int) step.first & 7;

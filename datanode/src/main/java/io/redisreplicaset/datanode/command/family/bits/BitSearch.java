@@ -45,6 +45,8 @@ final class BitSearch {
             return first > last;
         }
 
+        /// Converts a request's offsets to a range of bits within the string.
+        ///
         /// @param start the start offset; negative counts from the end
         /// @param isInBits whether `start` and `end` are bit offsets instead of byte offsets
         static BitRange of(long start, long end, int length, boolean isInBits) {

@@ -219,6 +219,8 @@ final class ClientCommands {
         in.reply().ok();
     }
 
+    /// Validates a name that CLIENT LIST will show, and returns the name unchanged.
+    ///
     /// @throws ErrorReply the name is too long, or CLIENT LIST could not show it unambiguously
     static String checkedName(String name, String what) {
         if (name.length() > MAX_NAME_CHARACTERS) {

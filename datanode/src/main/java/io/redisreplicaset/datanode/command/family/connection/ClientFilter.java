@@ -45,11 +45,15 @@ final class ClientFilter implements Predicate<Client> {
         }
     }
 
+    /// Parses the filters of CLIENT LIST.
+    ///
     /// @throws ErrorReply a filter is invalid
     static ClientFilter ofList(Invocation in) {
         return new ClientFilter(in, false);
     }
 
+    /// Parses the filters of CLIENT KILL.
+    ///
     /// @throws ErrorReply a filter is invalid
     static ClientFilter ofKill(Invocation in) {
         return new ClientFilter(in, true);

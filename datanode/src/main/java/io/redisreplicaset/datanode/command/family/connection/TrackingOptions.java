@@ -22,6 +22,8 @@ final class TrackingOptions {
 
     private TrackingOptions() {}
 
+    /// Parses the tracking options from the request.
+    ///
     /// @throws ErrorReply if an option is unknown or the REDIRECT client does not exist
     static TrackingOptions read(Invocation in) {
         TrackingOptions options = new TrackingOptions();
@@ -60,6 +62,8 @@ final class TrackingOptions {
         prefixes.add(new KeyBytes(in.bytes(index)));
     }
 
+    /// Checks that tracking can be turned on with these options.
+    ///
     /// @param before the client's current tracking state; null if tracking is off
     /// @throws ErrorReply if the options conflict with each other or with that state
     void requireCompatibleWith(@Nullable Tracking before) {

@@ -73,7 +73,7 @@ public final class GeoCommands {
         GeoSearchCommands.register(table);
     }
 
-    // ------------------------------------------------------------------ shared code
+    // ---- Parsing and formatting coordinates and distances
 
     private static double number(Invocation in, int index) {
         Request request = in.request();
@@ -130,7 +130,7 @@ public final class GeoCommands {
         reply.decimal(new String(DecimalFraction.render(new BigDecimal(degrees)), StandardCharsets.US_ASCII));
     }
 
-    // ------------------------------------------------------------------ the commands
+    // ---- Running GEOADD, GEOPOS, GEODIST and GEOHASH
 
     private static void add(Invocation in) {
         boolean onlyNew = false;

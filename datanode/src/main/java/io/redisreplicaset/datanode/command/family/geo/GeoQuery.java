@@ -75,7 +75,7 @@ final class GeoQuery {
         return query;
     }
 
-    /// @return the argument index of the first option
+    /// Parses the positional arguments, and returns the argument index of the first option.
     private int parseFixed() {
         return switch (kind) {
             case AROUND_POINT -> {
@@ -127,7 +127,7 @@ final class GeoQuery {
         isBox = true;
     }
 
-    /// @return the number of vertices
+    /// Parses the vertices of BYPOLYGON, and returns their number.
     private int polygon(int countAt) {
         long given = in.longArgument(countAt, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid number of vertices");
         if (given < 3 || given > (in.count() - countAt - 1) / 2) {
@@ -171,6 +171,8 @@ final class GeoQuery {
         }
     }
 
+    /// Parses a STORE or STOREDIST option.
+    ///
     /// @return the number of arguments consumed; 0 if the option is unknown or incomplete
     private int storeOption(int index, int remaining) {
         boolean isDistance = in.is(index, "storedist");

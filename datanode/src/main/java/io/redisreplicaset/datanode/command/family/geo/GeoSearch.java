@@ -22,6 +22,8 @@ final class GeoSearch {
 
     private final List<Found> found = new ArrayList<>();
 
+    /// A member that lies within the searched shape.
+    ///
     /// @param distance metres from the centre
     @SuppressWarnings("ArrayRecordComponent") // the array field is safe, because equals() is never called
     record Found(byte[] member, double score, GeoPoint point, double distance) {

@@ -39,7 +39,7 @@ final class FieldOptions {
         return options;
     }
 
-    /// @return the index of the next option
+    /// Parses one option, and returns the argument index of the next.
     private int parseOption(Invocation in, int at) {
         if (in.is(at, "fields")) {
             return parseFields(in, at);

@@ -81,12 +81,16 @@ final class FieldTtls {
 
     /// The argument range of the field names after `FIELDS numfields`.
     record Names(int first, int count) {
+        /// Parses `FIELDS numfields field…` up to the end of the request.
+        ///
         /// @param at the argument index of the FIELDS keyword
         /// @param errorText the error if `numfields` is not a positive integer
         static Names parse(Invocation in, int at, String errorText) {
             return parse(in, at, in.count(), errorText);
         }
 
+        /// Parses `FIELDS numfields field…` up to a given argument.
+        ///
         /// @param end the argument index after the last field name
         static Names parse(Invocation in, int at, int end, String errorText) {
             if (at + 1 >= in.count()) {

@@ -182,7 +182,7 @@ public final class HashCommands {
         }
     }
 
-    /// @return whether the field is new
+    /// Stores the field and value at argument `index`, and returns whether the field is new.
     private static boolean put(Invocation in, HashValue hash, int index) {
         Request request = in.request();
         return hash.put(

@@ -56,7 +56,7 @@ final class HyperLogLog {
 
     private int changedTo;
 
-    // ------------------------------------------------------------------ buffer
+    // ---- Managing the byte buffer and its changed range
 
     /// Whether a string has a valid HyperLogLog header and length.
     ///
@@ -108,7 +108,7 @@ final class HyperLogLog {
         changedTo = Math.max(changedTo, to);
     }
 
-    // ------------------------------------------------------------------ counting
+    // ---- Estimating the cardinality, and caching the estimate
 
     /// Whether the cached estimate in the header is still valid.
     boolean hasEstimate() {
@@ -148,7 +148,7 @@ final class HyperLogLog {
         bytes[STALE_AT] |= (byte) 0x80;
     }
 
-    // ------------------------------------------------------------------ changing registers
+    // ---- Updating registers: adding elements and merging
 
     /// Adds an element.
     ///
@@ -205,7 +205,7 @@ final class HyperLogLog {
         }
     }
 
-    // ------------------------------------------------------------------ dense
+    // ---- Reading and writing the dense encoding
 
     private int dense(int register) {
         int bit = register * 6;
@@ -233,7 +233,7 @@ final class HyperLogLog {
         return true;
     }
 
-    // ------------------------------------------------------------------ sparse
+    // ---- Reading and writing the sparse encoding
 
     private boolean isRunOfValues(int at) {
         return bytes[at] < 0;

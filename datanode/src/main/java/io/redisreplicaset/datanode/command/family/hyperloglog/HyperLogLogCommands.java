@@ -76,7 +76,7 @@ public final class HyperLogLogCommands {
                 .runs(SelfTest::run));
     }
 
-    // ------------------------------------------------------------------ strings
+    // ---- Copying a HyperLogLog from and to its string key
 
     /// Copies a key's string into the HyperLogLog buffer.
     ///
@@ -130,7 +130,7 @@ public final class HyperLogLogCommands {
         return in.node().settings().getLong(Directives.HLL_SPARSE_BYTES);
     }
 
-    // ------------------------------------------------------------------ commands
+    // ---- Running PFADD, PFCOUNT, PFMERGE and PFDEBUG
 
     private void add(Invocation in) {
         StoredKey key = in.lookupWrite(1);
@@ -183,6 +183,8 @@ public final class HyperLogLogCommands {
                 || in.node().replication().producesStream();
     }
 
+    /// Merges the registers of all the request's keys into `values`.
+    ///
     /// @return whether any of the keys uses the dense encoding
     private boolean mergeAllInto(Invocation in, byte[] values) {
         boolean isAnyDense = false;

@@ -204,6 +204,8 @@ final class DumpCommands {
                 : in.node().settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
     }
 
+    /// Stores the restored value, or discards the value if storing is refused.
+    ///
     /// @param reencodes whether the heap must have space for a new payload of the value
     private static void put(Invocation in, RestoredValue value, long expireAt, boolean reencodes) {
         try {
@@ -223,6 +225,8 @@ final class DumpCommands {
         return payload.toByteArray();
     }
 
+    /// Propagates RESTORE, with any TTL as an absolute time.
+    ///
     /// @param addsAbsTtl true if the request has a relative TTL, which would start later on a replica
     /// @param reencoded the payload to send in place of the request's, or null
     private static void propagate(Invocation in, long expireAt, boolean addsAbsTtl, byte @Nullable [] reencoded) {

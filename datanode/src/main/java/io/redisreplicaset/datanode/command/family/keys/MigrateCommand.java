@@ -69,6 +69,8 @@ final class MigrateCommand {
                 .runs(MigrateCommand::migrate));
     }
 
+    /// The parsed options of MIGRATE.
+    ///
     /// @param login the AUTH arguments; empty for no AUTH
     /// @param firstKey the argument index of the first key
     private record Options(boolean copies, boolean replaces, List<KeyBytes> login, int firstKey, int lastKey) {
@@ -120,7 +122,7 @@ final class MigrateCommand {
         }
     }
 
-    // ------------------------------------------------------------------ starting the transfer
+    // ---- Sending the keys to the target server
 
     private static void begin(Invocation in, Options options) {
         long timeout = in.longArgument(TIMEOUT);
@@ -205,7 +207,7 @@ final class MigrateCommand {
         return request.toBytes();
     }
 
-    // ------------------------------------------------------------------ after the target's replies
+    // ---- Deleting the keys that the target accepted, and replying
 
     private static void finish(Invocation in, Options options, KeyMigration transfer) {
         transfer.stopWatching();

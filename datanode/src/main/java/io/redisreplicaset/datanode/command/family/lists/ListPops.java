@@ -160,6 +160,8 @@ final class ListPops {
         in.waitForKeys(1, timeoutAt - 1, timeout, true);
     }
 
+    /// Runs LMPOP or BLMPOP: pops from the first non-empty list.
+    ///
     /// @param countAt the argument index of `numkeys`
     /// @param waits true for BLMPOP, whose timeout comes first but is parsed last, as in Redis
     private static void popFromFirst(Invocation in, int countAt, boolean waits) {

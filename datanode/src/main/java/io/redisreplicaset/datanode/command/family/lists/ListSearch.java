@@ -56,6 +56,8 @@ final class ListSearch {
         return removed;
     }
 
+    /// Finds up to `max` matching elements, starting at index `from`.
+    ///
     /// @param found receives the indexes of the next matches
     /// @return the number of matches found
     private static int find(ListValue list, long from, Predicate<byte[]> isWanted, long[] found, int max) {
@@ -137,6 +139,8 @@ final class ListSearch {
         }
     }
 
+    /// Writes the positions of the matching elements to the LPOS reply.
+    ///
     /// @param rank the RANK of the first match to return; negative searches from the tail
     /// @param max the maximum number of matches; 0 for all
     /// @param maxLength MAXLEN, the number of elements to compare; 0 for all

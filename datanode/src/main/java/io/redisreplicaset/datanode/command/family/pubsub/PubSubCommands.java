@@ -190,6 +190,8 @@ public final class PubSubCommands {
         unsubscribe(in, "sunsubscribe", all, pubSub::unsubscribeShard, PubSubCommands::shardSubscriptionCount);
     }
 
+    /// Ends and confirms the subscriptions that the request names, or those in `all` if none is named.
+    ///
     /// @param left returns the client's remaining subscription count
     private static void unsubscribe(
             Invocation in, String verb, Collection<KeyBytes> all, Removal removal, ToIntFunction<Invocation> left) {

@@ -144,7 +144,7 @@ public final class FunctionCommands {
                 .container());
     }
 
-    // ------------------------------------------------------------------ calling
+    // ---- Calling a function: FCALL and FCALL_RO
 
     private static @Nullable Set<ScriptFlag> declaredFlags(ServerContext node, Request request) {
         LibraryFunction function = node.functions().libraries().function(request.text(NAME));
@@ -163,7 +163,7 @@ public final class FunctionCommands {
         ScriptCommands.run(in, function);
     }
 
-    // ------------------------------------------------------------------ changing libraries
+    // ---- Changing libraries: FUNCTION LOAD, DELETE and FLUSH
 
     private static void load(Invocation in) {
         int last = in.count() - 1;
@@ -203,7 +203,7 @@ public final class FunctionCommands {
         in.reply().ok();
     }
 
-    // ------------------------------------------------------------------ DUMP and RESTORE
+    // ---- Serializing libraries: FUNCTION DUMP and RESTORE
 
     private static void dump(Invocation in) {
         List<byte[]> sources = in.node().functions().libraries().all().stream()

@@ -149,7 +149,7 @@ public final class ScriptCommands {
         return replicated == null ? null : ScriptEngine.declared(replicated.text());
     }
 
-    // ------------------------------------------------------------------ running
+    // ---- Running a script: EVAL and EVALSHA
 
     private static void evaluate(Invocation in) {
         byte[] source = in.bytes(1);
@@ -218,7 +218,7 @@ public final class ScriptCommands {
         return words;
     }
 
-    // ------------------------------------------------------------------ SCRIPT
+    // ---- Handling the SCRIPT subcommands
 
     private static void load(Invocation in) {
         byte[] source = in.bytes(2);

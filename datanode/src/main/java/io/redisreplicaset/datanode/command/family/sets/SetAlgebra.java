@@ -36,6 +36,8 @@ final class SetAlgebra {
     /// An intersection, union or difference.
     @FunctionalInterface
     private interface Operation {
+        /// Computes the intersection, union or difference of the sets.
+        ///
         /// @param sets in argument order; null for a missing key
         /// @param found receives each result member once, and returns whether to continue
         void run(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found);

@@ -10,7 +10,7 @@ public final class ElementRemoval {
     /// Removes one element from a collection.
     @FunctionalInterface
     public interface Remover {
-        /// @return whether the element existed
+        /// Removes an element, and returns whether the element existed.
         boolean remove(byte[] element, int offset, int length);
     }
 

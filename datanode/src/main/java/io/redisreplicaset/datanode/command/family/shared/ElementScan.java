@@ -11,6 +11,8 @@ public final class ElementScan {
     /// Advances a scan over a collection by one cursor step.
     @FunctionalInterface
     public interface Steps<V> {
+        /// Scans one batch of elements, starting at `cursor`.
+        ///
         /// @param found receives each element, with its value or score if any
         /// @return the next cursor, or 0 at the end
         long step(V value, long cursor, Found found);

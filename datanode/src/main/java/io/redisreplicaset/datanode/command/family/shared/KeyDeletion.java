@@ -13,6 +13,8 @@ public final class KeyDeletion {
 
     private KeyDeletion() {}
 
+    /// Propagates DEL or UNLINK of the first key in place of the request.
+    ///
     /// @param isLazy the `lazyfree-*` setting that chooses UNLINK over DEL
     public static void propagate(Invocation in, Directive<Boolean> isLazy) {
         in.propagateInstead(in.node().settings().isOn(isLazy) ? UNLINK : DEL, in.bytes(1));

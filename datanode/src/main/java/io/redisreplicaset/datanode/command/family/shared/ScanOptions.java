@@ -25,6 +25,8 @@ public record ScanOptions(
 
     private static final int DEFAULT_COUNT = 10;
 
+    /// Parses the cursor and options of a scan command.
+    ///
     /// @param cursorAt the argument index of the cursor, which the options follow
     /// @throws ErrorReply if the cursor or an option is invalid
     public static ScanOptions parse(Invocation in, int cursorAt, boolean knowsTypes) {

@@ -36,6 +36,8 @@ record RangeQuery(
 
     private static final RangeBound UNUSED_BOUND = new RangeBound.AtEnd(false);
 
+    /// Parses the range's bounds and options from the request.
+    ///
     /// @param firstEnd the argument index of the first bound; the second bound and the options follow
     /// @throws ErrorReply if a bound or option is invalid
     static RangeQuery parse(Invocation in, int firstEnd, Kind given, boolean reversed, boolean isStored) {

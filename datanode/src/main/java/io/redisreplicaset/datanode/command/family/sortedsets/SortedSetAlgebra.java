@@ -279,6 +279,8 @@ final class SortedSetAlgebra {
         }
     }
 
+    /// Passes each member of the intersection, with its aggregated score, to `found`.
+    ///
     /// @param max stop after this many members
     /// @return the number of members found
     private static long intersect(Invocation in, Options options, long max, SortedSetValue.Visitor found) {

@@ -156,6 +156,8 @@ final class SortedSetPops {
         in.waitForKeys(1, timeoutAt - 1, timeout, true);
     }
 
+    /// Runs ZMPOP or BZMPOP: pops from the first non-empty sorted set.
+    ///
     /// @param countAt the argument index of `numkeys`
     /// @param waits true for BZMPOP, whose timeout comes first but is parsed last, as in Redis
     private static void popFromFirst(Invocation in, int countAt, boolean waits) {

@@ -61,7 +61,7 @@ final class Deliveries {
         attempts.add(work);
     }
 
-    // ------------------------------------------------------------------ writing the reply
+    // ---- Writing stream entries to the XREADGROUP reply
 
     /// Writes the idle entries and then undelivered ones, as many as fit. The next request gets the rest.
     void writeNew(ConsumerGroupChanges work, List<PendingEntry> idle, long max) {
@@ -154,7 +154,7 @@ final class Deliveries {
         return consumer == null || id.equals(StreamId.LAST) ? null : work.group.pendingFrom(id.next(), consumer);
     }
 
-    // ------------------------------------------------------------------ updating the group
+    // ---- Marking the entries as delivered in the consumer group
 
     /// Whether there is memory to add this many entries to the group's pending entries list (PEL). The entries that
     /// this XREADGROUP has already put in its reply are counted too.

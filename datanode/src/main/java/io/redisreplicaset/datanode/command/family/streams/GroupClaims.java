@@ -84,7 +84,7 @@ final class GroupClaims {
             }
         }
 
-        /// @return the number of arguments consumed after the option's keyword
+        /// Parses one XCLAIM option, and returns the number of arguments consumed after its keyword.
         private int parse(int at, boolean hasMore) {
             if (in.is(at, "force")) {
                 isForced = true;
@@ -173,7 +173,7 @@ final class GroupClaims {
         return work;
     }
 
-    /// @return whether the entry was claimed
+    /// Claims one entry if eligible, and returns whether the entry was claimed.
     private static boolean claim(Invocation in, ConsumerGroupChanges work, StreamId id, long minIdle, Options options) {
         PendingEntry entry = work.group.pending(id);
         if (!work.stream.has(id)) {

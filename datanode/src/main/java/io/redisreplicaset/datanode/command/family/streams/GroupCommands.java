@@ -106,7 +106,7 @@ final class GroupCommands {
                 .runs(GroupCommands::pending));
     }
 
-    // ------------------------------------------------------------------ XGROUP
+    // ---- Managing groups and consumers: XGROUP
 
     /// The ENTRIESREAD and MKSTREAM options.
     private record Options(boolean makesStream, long read) {
@@ -222,7 +222,7 @@ final class GroupCommands {
         in.reply().integer(pending);
     }
 
-    // ------------------------------------------------------------------ pending entries
+    // ---- Acknowledging and listing pending entries: XACK and XPENDING
 
     private static void acknowledge(Invocation in) {
         StreamValue stream = in.stream(in.lookupWrite(1));

@@ -39,6 +39,8 @@ final class Ids {
         return id;
     }
 
+    /// Parses a stream ID of the form `millis-sequence` or `millis`.
+    ///
     /// @param missingSequence the sequence number to use if the text has none
     /// @return null if the text is not a valid stream ID
     static @Nullable StreamId parse(String text, long missingSequence) {

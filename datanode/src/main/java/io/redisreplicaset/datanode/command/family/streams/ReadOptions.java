@@ -51,7 +51,7 @@ final class ReadOptions {
         return options;
     }
 
-    /// @return the argument index of the next option
+    /// Parses one option, and returns the argument index of the next.
     private int parse(int at) {
         int more = in.count() - at - 1;
         if (more >= 1 && in.is(at, "block")) {

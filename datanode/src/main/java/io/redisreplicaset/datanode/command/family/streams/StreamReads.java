@@ -62,7 +62,7 @@ final class StreamReads {
                 .runs(StreamReads::readAsConsumer));
     }
 
-    // ------------------------------------------------------------------ XREAD
+    // ---- Reading without a consumer group: XREAD
 
     private static void read(Invocation in) {
         ReadOptions options = ReadOptions.parse(in, false);
@@ -122,7 +122,7 @@ final class StreamReads {
         return Request.of(words);
     }
 
-    // ------------------------------------------------------------------ shared code
+    // ---- Reply helpers shared by XREAD and XREADGROUP
 
     private static long max(Invocation in, ReadOptions options) {
         return options.max() == 0 && in.hasWaited() ? DEFAULT_COUNT_AFTER_BLOCK : options.max();
@@ -149,7 +149,7 @@ final class StreamReads {
         }
     }
 
-    // ------------------------------------------------------------------ XREADGROUP
+    // ---- Reading as a group's consumer: XREADGROUP
 
     private static void readAsConsumer(Invocation in) {
         ReadOptions options = ReadOptions.parse(in, true);

@@ -46,7 +46,7 @@ final class IncrexOptions {
         }
     }
 
-    /// @return the number of arguments consumed
+    /// Parses one option, and returns the number of arguments consumed.
     private int parseOption(Invocation in, int at) {
         if (in.is(at, "saturate") && !saturates) {
             saturates = true;

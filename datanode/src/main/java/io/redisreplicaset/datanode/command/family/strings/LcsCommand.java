@@ -34,6 +34,8 @@ final class LcsCommand {
                 .runs(LcsCommand::run));
     }
 
+    /// The parsed options of LCS.
+    ///
     /// @param showsMatches whether IDX was given
     /// @param minMatchLength the value of MINMATCHLEN
     private record Options(boolean showsLength, boolean showsMatches, boolean showsMatchLengths, long minMatchLength) {

@@ -30,7 +30,7 @@ final class SetOptions {
         return options;
     }
 
-    /// @return the number of arguments consumed
+    /// Parses one option, and returns the number of arguments consumed.
     private int parseOption(Invocation in, int at) {
         // Redis also accepts and propagates NX or XX after a condition, which Valkey refuses.
         boolean mayTestKey = condition == null || in.client().isUpstream();
