@@ -262,6 +262,13 @@ public final class Directives {
     public static final Directive<Long> STREAM_NODE_MAX_ENTRIES =
             integer("stream-node-max-entries", 100, 0, INT_MAX, Change.LIVE);
 
+    public static final int MAX_IDMP_SECONDS = 86_400;
+    public static final int MAX_IDMP_SIZE = 10_000;
+    public static final Directive<Long> STREAM_IDMP_DURATION =
+            integer("stream-idmp-duration", 100, 1, MAX_IDMP_SECONDS, Change.LIVE);
+    public static final Directive<Long> STREAM_IDMP_MAX_SIZE =
+            integer("stream-idmp-maxsize", 100, 1, MAX_IDMP_SIZE, Change.LIVE);
+
     /// Once a script has run this long, other clients get -BUSY replies; 0 disables this.
     public static final Directive<Long> BUSY_REPLY_MILLIS =
             add("busy-reply-threshold", "lua-time-limit", new ValueType.IntegerRange(0, INT_MAX), 5000L, Change.LIVE);
@@ -378,12 +385,14 @@ public final class Directives {
             "watchdog-period");
 
     /// The directives and aliases above that Redis 7.4 lacks.
-    private static final Set<String> VALKEY_NAMES = Set.of(
+    private static final Set<String> LATER_NAMES = Set.of(
             "primaryauth",
             "primaryuser",
             "availability-zone",
             "import-mode",
             "rdb-version-check",
+            "stream-idmp-duration",
+            "stream-idmp-maxsize",
             "unixsocketgroup",
             "commandlog-execution-slower-than",
             "commandlog-slow-execution-max-len",
@@ -397,7 +406,7 @@ public final class Directives {
     /// Whether CONFIG GET returns this name only if asked for it exactly. Patterns match what they match in Redis 7.4.
     public static boolean isHidden(String name) {
         return HIDDEN.contains(name)
-                || VALKEY_NAMES.contains(name)
+                || LATER_NAMES.contains(name)
                 || OtherVersionDirectives.ALL.stream()
                         .anyMatch(other -> other.name().equals(name));
     }

@@ -9,13 +9,10 @@ import java.util.stream.Stream;
 /// Where ignoring a value would weaken security or durability, or break clients, only the default is accepted.
 final class OtherVersionDirectives {
     private static final long MB = 1024 * 1024;
-    private static final String NO_DEDUPLICATION = "this node does not deduplicate stream entries";
     private static final String NO_DEPRECATED_LUA = "scripts have no getfenv, setfenv or newproxy here";
 
     private static final List<Directive<?>> DEFAULT_ONLY = List.of(
             only("tls-auth-clients-user", "off", "a certificate does not log a client in here, use AUTH"),
-            only("stream-idmp-duration", "100", NO_DEDUPLICATION),
-            only("stream-idmp-maxsize", "100", NO_DEDUPLICATION),
             only("lua-enable-deprecated-api", "no", NO_DEPRECATED_LUA),
             only("lua-enable-insecure-api", "no", NO_DEPRECATED_LUA),
             only("rdma-port", "0", "this node has no RDMA"),

@@ -49,6 +49,19 @@ public final class ConsumerGroup extends GroupReader {
         return new ConsumerReader(memory, added);
     }
 
+    /// The consumer that [holds the released entries][ConsumerReader#holdsReleased]; null before the first release.
+    public @Nullable ConsumerReader releasedHolder() {
+        return consumer(ConsumerReader.RELEASED);
+    }
+
+    /// Makes an entry pending without an owner, as XNACK does.
+    ///
+    /// @param order stored as the delivery time, so the entry with the lowest value is claimed first
+    public PendingEntry release(StreamId id, long order, long deliveries) {
+        ConsumerReader holder = releasedHolder();
+        return assign(id, holder == null ? addConsumer(ConsumerReader.RELEASED, 0) : holder, order, deliveries);
+    }
+
     public void seen(ConsumerReader consumer, long nowMillis) {
         setTime(memory.at(consumer.record), nowMillis);
     }

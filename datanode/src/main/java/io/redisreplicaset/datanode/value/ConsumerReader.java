@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Arrays;
 import java.util.Iterator;
 
 /// A read-only view of a stream consumer, in live or snapshot data. The group must not change meanwhile.
@@ -15,6 +17,8 @@ public final class ConsumerReader {
     static final int PENDING = ACTIVE + Long.BYTES;
     static final NamedRecordLayout NAMED = new NamedRecordLayout(PENDING + Integer.BYTES);
 
+    static final byte[] RELEASED = Ascii.bytes("replicaset:released");
+
     private final DataReader data;
     final int record;
 
@@ -25,6 +29,12 @@ public final class ConsumerReader {
 
     public byte[] name() {
         return NAMED.name(data, record);
+    }
+
+    /// Whether this is the hidden consumer that holds the entries which XNACK has released. In Redis 8.8 they have no
+    /// consumer, which the commands and the RDB format of Redis 7.0 cannot express.
+    public boolean holdsReleased() {
+        return storedName().length() == RELEASED.length && Arrays.equals(name(), RELEASED);
     }
 
     /// A zero-copy view of [#name].

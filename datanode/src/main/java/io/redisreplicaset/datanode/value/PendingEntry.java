@@ -34,6 +34,30 @@ public final class PendingEntry {
         return data.getLong(data.at(record) + DELIVERIES);
     }
 
+    /// The delivery count after one more delivery. It stays at the maximum, with which XNACK marks a fatal failure.
+    public long nextDeliveries() {
+        return deliveries() == Long.MAX_VALUE ? Long.MAX_VALUE : deliveries() + 1;
+    }
+
+    public boolean isReleased() {
+        return consumer().holdsReleased();
+    }
+
+    /// Whether the entry meets a `min-idle-time`. A released entry meets any.
+    public boolean isIdleFor(long minIdleMillis, long nowMillis) {
+        return minIdleMillis == 0 || nowMillis - deliveredMillis() >= minIdleMillis || isReleased();
+    }
+
+    /// The consumer's name as replies show it: empty for a released entry.
+    public byte[] shownConsumer() {
+        return isReleased() ? new byte[0] : consumer().name();
+    }
+
+    /// The delivery time as replies show it: 0 for a released entry.
+    public long shownDeliveredMillis() {
+        return isReleased() ? 0 : deliveredMillis();
+    }
+
     int consumerRecord() {
         return data.getInt(data.at(record) + CONSUMER);
     }

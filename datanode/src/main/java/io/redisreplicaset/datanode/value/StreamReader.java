@@ -3,13 +3,14 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.DataReader;
 import java.util.Iterator;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// A read-only view of a stream in live or snapshot data, for RDB output, digests and queries. The stream must not
 /// change meanwhile.
 ///
 /// ```
 ///     root:  int tree of stream nodes | int tree of groups | long length | last id | first id | max deleted id
-///            long entries added
+///            long entries added | int root of the idempotent IDs, or 0
 /// ```
 public class StreamReader {
     static final int GROUPS = 4;
@@ -18,7 +19,8 @@ public class StreamReader {
     static final int FIRST = LAST + StreamId.SIZE;
     static final int HIGHEST_DELETED = FIRST + StreamId.SIZE;
     static final int ADDED = HIGHEST_DELETED + StreamId.SIZE;
-    static final int SIZE = ADDED + Long.BYTES;
+    static final int IDEMPOTENCY = ADDED + Long.BYTES;
+    static final int SIZE = IDEMPOTENCY + Integer.BYTES;
 
     private final DataReader data;
     private final long at;
@@ -49,6 +51,12 @@ public class StreamReader {
 
     public long added() {
         return data.getLong(at + ADDED);
+    }
+
+    /// The state of `XADD … IDMP`; null if the stream has never used it.
+    public @Nullable IdempotencyReader idempotency() {
+        int root = data.getInt(at + IDEMPOTENCY);
+        return root == 0 ? null : new IdempotencyReader(data, root);
     }
 
     public long nodeCount() {

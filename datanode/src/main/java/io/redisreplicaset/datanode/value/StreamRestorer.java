@@ -21,6 +21,8 @@ public final class StreamRestorer {
     /// The number of the current group's pending entries that the RDB has not yet assigned to a consumer.
     private long orphans;
 
+    private long released;
+
     public StreamRestorer(ValueParts parts) {
         this.memory = parts.memory();
         this.stream = StreamValue.create(parts);
@@ -90,31 +92,47 @@ public final class StreamRestorer {
         return true;
     }
 
-    public boolean consumer(byte[] name, long seenMillis) {
+    public boolean consumer(byte[] name, long seenMillis, long activeMillis) {
         ConsumerGroup here = group;
         if (here == null || here.consumer(name) != null) {
             return false;
         }
         memory.reserveForElement(name.length);
         ConsumerReader added = here.addConsumer(name, seenMillis);
-        // The RDB version that this server writes has no active time. Redis loads such files in the same way.
-        here.active(added, seenMillis);
+        here.active(added, activeMillis);
         consumer = added;
         return true;
     }
 
     /// Assigns one of the group's pending entries to the most recently added consumer.
     public boolean assignPending(StreamId id) {
-        ConsumerGroup here = group;
-        ConsumerReader owner = consumer;
-        PendingEntry entry = here == null ? null : here.pending(id);
-        if (here == null || owner == null || entry == null || entry.consumerRecord() != 0) {
+        PendingEntry entry = takeOrphan(id);
+        if (group == null || consumer == null || entry == null) {
             return false;
         }
-        memory.reserveForElement(OptionalTree.BYTES_PER_ENTRY);
-        here.assign(id, owner, entry.deliveredMillis(), entry.deliveries());
-        orphans--;
+        group.assign(id, consumer, entry.deliveredMillis(), entry.deliveries());
         return true;
+    }
+
+    /// Marks one of the group's pending entries as released by XNACK, after those that were marked before.
+    public boolean release(StreamId id) {
+        PendingEntry entry = takeOrphan(id);
+        if (group == null || entry == null) {
+            return false;
+        }
+        group.release(id, released++, entry.deliveries());
+        return true;
+    }
+
+    /// Prepares to assign a pending entry; null if it is missing or already has a consumer.
+    private @Nullable PendingEntry takeOrphan(StreamId id) {
+        PendingEntry entry = group == null ? null : group.pending(id);
+        if (entry == null || entry.consumerRecord() != 0) {
+            return null;
+        }
+        memory.reserveForElement(OptionalTree.BYTES_PER_ENTRY);
+        orphans--;
+        return entry;
     }
 
     /// Finishes loading. Returns false if a pending entry has no consumer.

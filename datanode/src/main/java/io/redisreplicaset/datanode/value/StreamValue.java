@@ -13,7 +13,10 @@ public final class StreamValue extends CollectionValue {
     /// stands for the stream's own entries.
     private static final int GROUP_SHIFT = 48;
 
-    private static final long MAX_GROUPS = 0x7FFF;
+    private static final long MAX_GROUPS = 0x7FFE;
+
+    /// In the defragmentation cursor, the idempotent IDs follow the last possible group.
+    private static final long IDEMPOTENCY_CURSOR = (MAX_GROUPS + 1) << GROUP_SHIFT;
 
     StreamValue(ValueParts parts, Encoding encoding, int root, Holder holder) {
         super(parts, encoding, root, holder);
@@ -203,6 +206,43 @@ public final class StreamValue extends CollectionValue {
         return apart;
     }
 
+    // ------------------------------------------------------------------ idempotent IDs
+
+    /// The state of `XADD … IDMP`; null if the stream has never used it.
+    public @Nullable IdempotencyTable idempotency() {
+        int table = idempotencyRoot();
+        return table == 0 ? null : new IdempotencyTable(memory, table);
+    }
+
+    /// Sets the limits and counters, and returns the table of IDs, which is created if necessary.
+    public IdempotencyTable setIdempotency(IdempotencyHeader header) {
+        int table = idempotencyRoot();
+        if (table == 0) {
+            table = memory.allocate(IdempotencyReader.SIZE);
+            memory.fill(memory.at(table), IdempotencyReader.SIZE, (byte) 0);
+            setIdempotencyRoot(table);
+        }
+        header.write(memory, memory.at(table));
+        return new IdempotencyTable(memory, table);
+    }
+
+    /// Like [#detach], for the table of idempotent IDs.
+    public StreamValue detachIdempotency() {
+        StreamValue apart = create(parts);
+        apart.setIdempotencyRoot(idempotencyRoot());
+        setIdempotencyRoot(0);
+        return apart;
+    }
+
+    private int idempotencyRoot() {
+        return memory.getInt(at() + StreamReader.IDEMPOTENCY);
+    }
+
+    private void setIdempotencyRoot(int table) {
+        memory.willWrite(at() + StreamReader.IDEMPOTENCY, Integer.BYTES);
+        memory.putInt(at() + StreamReader.IDEMPOTENCY, table);
+    }
+
     // ------------------------------------------------------------------ copying and memory
 
     /// Copies another stream's contents into this one, which must be empty.
@@ -211,6 +251,10 @@ public final class StreamValue extends CollectionValue {
         setLength(other.length());
         setMetadata(other.lastId(), other.highestDeletedId(), other.added());
         other.groups().forEachRemaining(group -> addGroup(group.name()).copyAll(group));
+        IdempotencyReader table = other.idempotency();
+        if (table != null) {
+            table.ids().forEachRemaining(setIdempotency(table.header())::put);
+        }
     }
 
     @Override
@@ -224,11 +268,19 @@ public final class StreamValue extends CollectionValue {
     public long bytes(int samples) {
         long[] bytes = {memory.sizeOf(root()) + nodes().bytes(samples)};
         reader().groups().forEachRemaining(group -> bytes[0] += new ConsumerGroup(memory, group.record).bytes());
-        return bytes[0];
+        IdempotencyTable table = idempotency();
+        return bytes[0] + (table == null ? 0 : table.bytes());
     }
 
     @Override
     public boolean freeIncrementally() {
+        IdempotencyTable table = idempotency();
+        if (table != null) {
+            if (!table.freeIncrementally(8 * STEP_SIZE)) {
+                return false;
+            }
+            setIdempotencyRoot(0);
+        }
         OptionalTree groups = groups();
         int group = groups.first();
         if (group != 0) {
@@ -254,6 +306,25 @@ public final class StreamValue extends CollectionValue {
 
     @Override
     public long compact(long from) {
+        if (from >= IDEMPOTENCY_CURSOR) {
+            long next = compactIdempotency(from - IDEMPOTENCY_CURSOR);
+            return next == 0 ? 0 : IDEMPOTENCY_CURSOR + next;
+        }
+        long next = compactEntriesAndGroups(from);
+        return next == 0 && idempotencyRoot() != 0 ? IDEMPOTENCY_CURSOR : next;
+    }
+
+    private long compactIdempotency(long from) {
+        if (idempotencyRoot() == 0) {
+            return 0;
+        }
+        if (from == 0 && memory.isSparse(idempotencyRoot())) {
+            setIdempotencyRoot(memory.move(idempotencyRoot()));
+        }
+        return new IdempotencyTable(memory, idempotencyRoot()).compact(from);
+    }
+
+    private long compactEntriesAndGroups(long from) {
         if (from == 0 && memory.isSparse(root())) {
             updateRoot(Encoding.STREAM, memory.move(root()));
         }

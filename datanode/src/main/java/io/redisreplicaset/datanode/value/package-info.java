@@ -15,6 +15,8 @@
 /// | [StreamId], [StreamEntries], [StreamTrim] | an entry id; entry iteration; trimming rules |
 /// | [ConsumerGroup] | a consumer group and its pending entries list (PEL) |
 /// | [StreamReader], [GroupReader], [ConsumerReader], [PendingEntry], [StreamNode] | read-only views of streams |
+/// | [IdempotencyTable], [IdempotencyReader] | the IDs with which a stream detects repeated messages; their view |
+/// | [IdempotentId], [IdempotencyHeader] | one such ID; the limits and counters |
 /// | [StreamRestorer] | restores a stream from an RDB |
 /// | `StreamNodeTree`, `StreamNodeValidator`, `GroupCompaction` | stream nodes; validation; group defragmentation |
 /// | `OptionalTree`, `RecordIterator`, `NamedRecordLayout` | lazily allocated trees; their iterator; named records |

@@ -34,10 +34,8 @@ final class CheckCommandTest {
                         "refused: key 'array' of database 0, an array (type 28)",
                         "refused: key 'two?lines' of database 0, an array (type 28)",
                         "refused: key 'vectors' of database 0, a module value of 'vectorset' (type 7)",
-                        "dropped: the IDMP state of key 'once' of database 0; repeated messages are no longer detected",
-                        "dropped: the XNACK marks of key 'jobs' of database 0; the entries stay pending and can be claimed",
                         "setting: database 20 needs `databases 21` or more",
-                        "Supported keys: 4. Findings: 6.");
+                        "Supported keys: 4. Findings: 4.");
     }
 
     @Test

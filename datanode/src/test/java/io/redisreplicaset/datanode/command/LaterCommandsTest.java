@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
-import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
 import org.junit.jupiter.api.Test;
 
 /// Tests the additions since Redis 7.0 that a transcript cannot show: they depend on time, or differ from Redis.
@@ -40,10 +39,24 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void an_idempotent_add_counts_as_unsupported() {
-        String error = client.send("XADD s IDMPAUTO p * f v").substring(1);
+    void released_entries_are_claimed_first_and_in_the_order_of_their_release() {
+        givenTwoOfThreeEntriesDelivered();
+        client.send("XNACK s g FAIL IDS 1 3 FORCE");
+        node.clock.advanceMillis(1);
+        client.send("XNACK s g FAIL IDS 1 2");
 
-        assertThat(new UnappliedCommand("xadd", error).isUnsupported()).isTrue();
+        assertThat(client.send("XREADGROUP GROUP g d COUNT 3 CLAIM 0 STREAMS s >"))
+                .containsSubsequence("3-0", "2-0", "1-0");
+    }
+
+    @Test
+    void a_release_wakes_a_blocked_claim() {
+        givenTwoOfThreeEntriesDelivered();
+        client.sendPipeline("XDEL s 3", "XREADGROUP GROUP g d BLOCK 0 CLAIM 1000 STREAMS s >");
+        node.client().send("XNACK s g FAIL IDS 1 2");
+        node.runIteration();
+
+        assertThat(client.received()).contains("2-0");
     }
 
     @Test
@@ -83,8 +96,14 @@ final class LaterCommandsTest {
     }
 
     @Test
-    void an_idempotent_xadd_is_refused_by_name() {
-        assertThat(client.send("XADD s IDMP p i * f v")).startsWith("-ERR XADD with IDMP or IDMPAUTO is not supported");
+    void a_replica_has_the_same_released_entries_even_if_one_was_deleted() {
+        givenTwoOfThreeEntriesDelivered();
+        client.sendPipeline("XDEL s 1", "XNACK s g SILENT IDS 2 1 2");
+
+        assertThat(node.replica().client().send("XINFO STREAM s FULL"))
+                .contains("\"nacked-count\", :1, \"pending\", [[\"2-0\", \"\", :0, :0]]")
+                .doesNotContain("replicaset")
+                .isEqualTo(client.send("XINFO STREAM s FULL"));
     }
 
     @Test

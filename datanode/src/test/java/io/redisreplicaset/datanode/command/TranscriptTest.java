@@ -60,6 +60,7 @@ final class TranscriptTest {
             "shard-pubsub",
             "sets",
             "since-7.0",
+            "streams-of-8.8",
             "sort",
             "sortedsets",
             "stream-groups",

@@ -255,6 +255,34 @@ final class StreamValueTest {
     }
 
     @Test
+    void idempotent_ids_survive_defragmentation_and_a_copy_and_are_freed() {
+        int count = 12_000;
+        for (int i = 1; i <= count; i++) {
+            // The IDs of producer "busy" expire, which leaves those of the others in sparse memory.
+            byte[] producer = ascii(i % 8 == 0 ? "p" + i : "busy");
+            stream.setIdempotency(new IdempotencyHeader(1, count, 0, 0))
+                    .put(new IdempotentId(producer, ascii("m" + i), new StreamId(i % 8 == 0 ? 5000 : 1, i)));
+            memory.endCommand();
+        }
+        for (int i = 0; i < count; i++) {
+            Objects.requireNonNull(stream.idempotency()).removeSomeExpired(2000);
+            memory.endCommand();
+        }
+        compact();
+        StreamValue copy = stream.copy();
+
+        for (StreamValue each : List.of(stream, copy)) {
+            IdempotencyTable table = Objects.requireNonNull(each.idempotency());
+            assertThat(table.ids())
+                    .toIterable()
+                    .hasSize(count / 8)
+                    .allMatch(id -> id.entry().equals(table.entryOf(id.producer(), id.message(), 2000)));
+            free(each);
+        }
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
     void a_copy_has_the_same_entries_and_is_another_stream() {
         for (int i = 0; i < 500; i++) {
             addAny();

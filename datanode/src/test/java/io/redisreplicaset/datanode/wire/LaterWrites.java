@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.wire;
 
 import java.util.List;
 
-/// The write commands that came after Redis 6.2, except those of streams, as templates for [MixedWrites]. They read
-/// the keys that it has written. Each round has its own result keys, so that no later write hides a lost one.
+/// The write commands that came after Redis 6.2, as templates for [MixedWrites]. They read the keys that it has
+/// written. Each round has its own result keys, so that no later write hides a lost one.
 enum LaterWrites {
     SINCE_7_0("""
             LMPOP 2 none list% RIGHT COUNT 2
@@ -55,6 +55,37 @@ enum LaterWrites {
             BITOP ANDOR andor# eq# kept# text%
             BITOP ONE one# eq# kept# text%
             """),
+    /// The IDs lie in the future, so that the generated ones are known and no idempotent ID expires.
+    STREAMS_SINCE_REDIS_8_6("""
+            XGROUP CREATE jobs# group 0 MKSTREAM
+            EVAL for\ti=1,9\tdo\tredis.call('xadd',KEYS[1],i,'field',i)\tend 1 jobs#
+            XREADGROUP GROUP group first COUNT 7 STREAMS jobs# >
+            XREADGROUP GROUP group second COUNT 6 CLAIM 0 STREAMS jobs# >
+            XDELEX jobs# DELREF IDS 1 3
+            XDELEX jobs# ACKED IDS 2 4 9
+            XACKDEL jobs# group ACKED IDS 2 5 8
+            XACK jobs# group 1
+            XTRIM jobs# MINID 3 ACKED
+            XADD jobs# DELREF MINID 3 9000000000000 field value
+            XCFGSET jobs# IDMP-DURATION 500 IDMP-MAXSIZE 2
+            XIDMPRECORD jobs# recorder message 9000000000000
+            XADD jobs# IDMP producer a * field value
+            XADD jobs# IDMP producer b * field value
+            XADD jobs# IDMPAUTO producer * field value
+            """),
+    STREAMS_SINCE_REDIS_8_8("""
+            XGROUP CREATE jobs# group 0 MKSTREAM
+            EVAL for\ti=1,6\tdo\tredis.call('xadd',KEYS[1],i,'field',i)\tend 1 jobs#
+            XREADGROUP GROUP group first COUNT 5 STREAMS jobs# >
+            XNACK jobs# group FATAL IDS 2 1 2
+            XREADGROUP GROUP group second COUNT 1 CLAIM 3600000 STREAMS jobs# >
+            XDEL jobs# 4
+            XNACK jobs# group SILENT IDS 2 3 4
+            XNACK jobs# group FAIL IDS 1 6 RETRYCOUNT 7 FORCE
+            XADD jobs# 9000000000000 field value
+            XADD jobs# IDMP producer a * field value
+            XADD jobs# IDMP producer a * field repeated
+            """),
     SINCE_REDIS_8_8("""
             ZUNIONSTORE union# 2 zset0 zset1 WEIGHTS 2 3 AGGREGATE COUNT
             ZINTERSTORE inter# 2 zset0 union# AGGREGATE COUNT
@@ -79,6 +110,9 @@ enum LaterWrites {
 
     /// All fields of those hashes, as the arguments of HPEXPIRETIME.
     static final String EXPIRING_FIELDS = "FIELDS 6 a b c d e f";
+
+    /// The prefix of the streams, each of which has the group `group`.
+    static final String STREAM = "jobs";
 
     private final String lines;
 

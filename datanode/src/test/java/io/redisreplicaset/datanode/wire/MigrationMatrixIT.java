@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.params.XPendingParams;
 
 /// Moves data from each supported server by snapshot, AOF, REPLICAOF and import, and compares it.
 final class MigrationMatrixIT {
@@ -65,6 +66,15 @@ final class MigrationMatrixIT {
                 // Redis 6.2 replicates relative TTLs, so a replica's expiry time is later by the replication lag.
                 long expiry = isBefore7 ? Math.round(client.ttl(key) / 1000.0) : client.pexpireTime(key);
                 content.put(key, value + expiry);
+                if (key.startsWith(LaterWrites.STREAM)) {
+                    content.put(
+                            "state of " + key,
+                            call(server, "XINFO STREAM " + key) + call(server, "XINFO GROUPS " + key));
+                    for (var entry : client.xpending(key, "group", new XPendingParams("-", "+", 100))) {
+                        content.put(
+                                key + " " + entry.getID(), entry.getConsumerName() + " " + entry.getDeliveredTimes());
+                    }
+                }
             }
         }
         content.put("pending entries", call(server, "XPENDING stream group"));
@@ -91,10 +101,12 @@ final class MigrationMatrixIT {
 
     private void assertFollows(MigrationSource source, Server old, Server node) {
         awaitContent("full sync", source, node, content(source, old));
+        String fullSyncs = old.info("sync_full");
         write(source, old);
         awaitContent("stream", source, node, content(source, old));
         // A failed command would be hidden by the full sync that follows it.
         assertThat(node.info("unexpected_error_replies")).isEqualTo("0");
+        assertThat(old.info("sync_full")).isEqualTo(fullSyncs);
     }
 
     /// Sends what the operator sends for `spec.source`.
@@ -155,17 +167,15 @@ final class MigrationMatrixIT {
     }
 
     @Test
-    void a_replica_logs_what_it_drops_and_is_down_while_it_lacks_a_key() throws IOException {
+    void a_replica_is_down_while_it_lacks_a_key_and_then_takes_over_the_streams() throws IOException {
         try (Server old = start(MigrationSource.REDIS_8_8);
                 Server node = Program.NODE.start(directory, "node")) {
             call(old, "XGROUP CREATE jobs group 0 MKSTREAM");
-            String id = call(old, "XADD jobs IDMP producer message * field value");
+            String id = call(old, "XADD jobs IDMPAUTO producer * a 1 b 2");
             call(old, "XREADGROUP GROUP group reader STREAMS jobs >");
             call(old, "XNACK jobs group FAIL IDS 1 " + id);
             node.follow(old);
             node.awaitSyncedWith(old);
-            node.awaitLog("Skipped while loading the RDB: the XNACK marks of key 'jobs'");
-            node.awaitLog("Skipped while loading the RDB: the IDMP state of key 'jobs'");
 
             call(old, "ARSET array 0 value");
             node.awaitLog("key 'array' of database 0, an array (type 28)");
@@ -177,6 +187,7 @@ final class MigrationMatrixIT {
             call(node, "REPLICAOF NO ONE");
             assertThat(call(node, "XAUTOCLAIM jobs group other 3600000 0 JUSTID"))
                     .contains(id);
+            assertThat(call(node, "XADD jobs IDMPAUTO producer * b 2 a 1")).isEqualTo(id);
         }
     }
 

@@ -36,8 +36,8 @@ enum MigrationSource {
             case FIELD_TTLS -> isAtLeast(REDIS_7_4) || isAtLeast(VALKEY_9_0);
             case HSETEX_AND_HGETEX -> isAtLeast(REDIS_8_6) || isAtLeast(VALKEY_9_0);
             case MSETEX_AND_HGETDEL -> isAtLeast(REDIS_8_6) || isAtLeast(VALKEY_9_1);
-            case SINCE_REDIS_8_4 -> isAtLeast(REDIS_8_6);
-            case SINCE_REDIS_8_8 -> isAtLeast(REDIS_8_8);
+            case SINCE_REDIS_8_4, STREAMS_SINCE_REDIS_8_6 -> isAtLeast(REDIS_8_6);
+            case SINCE_REDIS_8_8, STREAMS_SINCE_REDIS_8_8 -> isAtLeast(REDIS_8_8);
             case SINCE_VALKEY_9_0 -> isAtLeast(VALKEY_9_0);
             case SINCE_VALKEY_9_1 -> isAtLeast(VALKEY_9_1);
         };

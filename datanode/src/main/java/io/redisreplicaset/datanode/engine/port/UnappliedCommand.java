@@ -21,6 +21,7 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
             "BUSYGROUP",
             "BUSYKEY",
             "ERR no such key",
+            "ERR No such message in stream",
             "ERR index out of range",
             "ERR value is not an integer",
             "ERR hash value is not",
@@ -32,7 +33,6 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
             "ERR syntax error",
             "ERR wrong number of arguments",
             "ERR Invalid stream ID",
-            "ERR XADD with IDMP",
             "ERR DUMP payload",
             "ERR Bad data format",
             "ERR DB index");

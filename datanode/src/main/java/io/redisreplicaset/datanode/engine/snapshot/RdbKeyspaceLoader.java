@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StringBatchInserter;
 import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
+import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader;
 import io.redisreplicaset.datanode.persistence.rdb.RdbString;
@@ -20,6 +21,7 @@ import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.StreamRestorer;
+import io.redisreplicaset.datanode.value.StreamValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
@@ -64,6 +66,9 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private long skips;
     private @Nullable ChunkedStringBuilder arriving;
     private @Nullable CollectionValue filling;
+
+    /// The key of the last stream; null if that stream was skipped.
+    private byte @Nullable [] streamKey;
 
     // The current key's LRU idle time, as read from the RDB.
     private long idleSeconds = ABSENT;
@@ -367,11 +372,22 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     @Override
     public Stream stream(int index, RdbString key, long expireAtMillis) throws RdbFormatException {
         if (skipIfExpired(index, key, expireAtMillis)) {
+            streamKey = null;
             return Stream.DISCARD;
         }
+        streamKey = key.copy();
         StreamRestorer filler = new StreamRestorer(target.values());
         filling = filler.stream();
         return new StreamBuilder(filler, reader::offset, () -> insert(key, filler.stream(), expiry(expireAtMillis)));
+    }
+
+    @Override
+    public void idempotency(IdempotencyRecord record) {
+        target.memory().reserveForElement(record.size());
+        StoredKey key = streamKey == null ? null : database.find(streamKey);
+        if (key != null && key.isCollection() && database.collection(key) instanceof StreamValue stream) {
+            record.applyTo(stream);
+        }
     }
 
     private void insert(RdbString key, CollectionValue value, long expireAt) throws RdbFormatException {

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.persistence.aof;
 
 import static io.redisreplicaset.datanode.persistence.aof.CommandWriter.write;
 
+import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.ConsumerReader;
 import io.redisreplicaset.datanode.value.GroupReader;
@@ -22,6 +23,7 @@ final class StreamRebuild {
     private final RespWriter out;
     private final StreamEntries entries;
     private final Iterator<GroupReader> groups;
+    private final Iterator<IdempotencyRecord> idempotency;
 
     private boolean hasCounters;
     private byte[] group = {};
@@ -34,6 +36,7 @@ final class StreamRebuild {
         this.out = out;
         this.entries = stream.entries();
         this.groups = stream.groups();
+        this.idempotency = IdempotencyRecord.allOf(stream);
     }
 
     /// @return false if nothing was left to write
@@ -64,6 +67,8 @@ final class StreamRebuild {
             consumers = next.consumers();
             pending = next.pending();
             write(out, "XGROUP", "CREATE", key, group, next.lastId(), "ENTRIESREAD", next.read());
+        } else if (idempotency.hasNext()) {
+            out.request(idempotency.next().toCommand(key));
         } else {
             return false;
         }

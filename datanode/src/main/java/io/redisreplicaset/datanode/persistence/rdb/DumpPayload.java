@@ -148,21 +148,45 @@ public final class DumpPayload {
                     0, "one of the " + ValueFormats.SUPPORTED_TYPES, RdbInput.hex(payload.get(0) & 0xff));
         }
         decoder.key(0, new RdbString(), RdbVisitor.NEVER);
-        RdbInput in = new RdbInput(maxElementBytes);
-        byte[] chunk = new byte[Math.min(CHUNK_BYTES, end)];
-        int fed = 1;
-        Token wanted = decoder.begin();
-        while (wanted != Token.END) {
-            if (in.read(wanted)) {
-                wanted = decoder.take(in);
-            } else if (fed < end) {
-                int piece = Math.min(CHUNK_BYTES, end - fed);
-                payload.get(fed, chunk, 0, piece);
-                in.feed(chunk, 0, piece);
-                fed += piece;
-            } else {
-                throw new RdbFormatException(in.offset(), "the rest of a value", "the end");
+        Body body = new Body(payload.slice(1, end - 1), new RdbInput(maxElementBytes));
+        body.parse(decoder);
+        // Only this server's streams have aux fields: see StreamFormat.
+        while (type == RdbType.STREAM_LISTPACKS_2 && body.read(Token.BYTE) && body.in.number() == RdbOpcode.AUX) {
+            body.parse(new AuxRecord(visitor));
+        }
+    }
+
+    /// The bytes between a payload's type and its footer, which are fed to the tokenizer in chunks.
+    private static final class Body {
+        private final ByteBuffer bytes;
+        private final RdbInput in;
+        private final byte[] chunk;
+
+        Body(ByteBuffer bytes, RdbInput in) {
+            this.bytes = bytes;
+            this.in = in;
+            this.chunk = new byte[Math.min(CHUNK_BYTES, bytes.remaining())];
+        }
+
+        void parse(RdbRecord record) throws RdbFormatException {
+            for (Token wanted = record.begin(); wanted != Token.END; wanted = record.take(in)) {
+                if (!read(wanted)) {
+                    throw new RdbFormatException(in.offset(), "the rest of a value", "the end");
+                }
             }
+        }
+
+        /// @return false if the bytes end before the token does
+        boolean read(Token token) throws RdbFormatException {
+            while (!in.read(token)) {
+                int count = Math.min(chunk.length, bytes.remaining());
+                if (count == 0) {
+                    return false;
+                }
+                bytes.get(chunk, 0, count);
+                in.feed(chunk, 0, count);
+            }
+            return true;
         }
     }
 

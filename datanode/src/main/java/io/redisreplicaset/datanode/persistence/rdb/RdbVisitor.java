@@ -95,6 +95,9 @@ public interface RdbVisitor {
     /// @return the receiver of the stream's content
     Stream stream(int database, RdbString key, long expireAtMillis) throws RdbFormatException;
 
+    /// Receives part of the `XADD … IDMP` state of the stream that was completed last.
+    default void idempotency(IdempotencyRecord record) {}
+
     /// Receives the content of one stream, in the order of these methods. The data of a group or consumer follows the
     /// call that introduces it.
     interface Stream {
@@ -113,7 +116,7 @@ public interface RdbVisitor {
             public void pending(StreamId id, long deliveredMillis, long deliveries) {}
 
             @Override
-            public void consumer(byte[] name, long seenMillis) {}
+            public void consumer(byte[] name, long seenMillis, long activeMillis) {}
 
             @Override
             public void owns(StreamId id) {}
@@ -137,10 +140,10 @@ public interface RdbVisitor {
         /// Receives an entry of the current group's pending entries list (PEL).
         void pending(StreamId id, long deliveredMillis, long deliveries) throws RdbFormatException;
 
-        void consumer(byte[] name, long seenMillis) throws RdbFormatException;
+        void consumer(byte[] name, long seenMillis, long activeMillis) throws RdbFormatException;
 
-        /// Takes the place of [#consumer] before the pending entries that XNACK has released, which have none.
-        default void released() {}
+        /// Marks one of the group's pending entries as released by XNACK. Such an entry has no consumer.
+        default void released(StreamId id) throws RdbFormatException {}
 
         /// Assigns one of the group's pending entries to the current consumer.
         void owns(StreamId id) throws RdbFormatException;

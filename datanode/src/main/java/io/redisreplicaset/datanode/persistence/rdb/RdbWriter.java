@@ -84,14 +84,7 @@ public final class RdbWriter implements KeyWriter {
 
     /// An aux field whose value need not be text.
     public void aux(String name, byte[] value) {
-        out.oneByte(RdbOpcode.AUX);
-        text(name);
-        out.string(value, 0, value.length);
-    }
-
-    private void text(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        out.string(bytes, 0, bytes.length);
+        AuxRecord.write(out, name, value);
     }
 
     /// Writes a function library.

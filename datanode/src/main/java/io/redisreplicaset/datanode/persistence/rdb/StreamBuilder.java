@@ -48,15 +48,13 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
     }
 
     @Override
-    public void consumer(byte[] name, long seenMillis) throws RdbFormatException {
-        require(filler.consumer(name, seenMillis), "each consumer of a group once", "one of them twice");
+    public void consumer(byte[] name, long seenMillis, long activeMillis) throws RdbFormatException {
+        require(filler.consumer(name, seenMillis, activeMillis), "each consumer of a group once", "one of them twice");
     }
 
-    /// Every pending entry needs a consumer here, so released ones get the empty name that XPENDING shows for them in
-    /// Redis. If that name is taken, they go to the group's last consumer. Either way they can be claimed at once.
     @Override
-    public void released() {
-        boolean _ = filler.consumer(new byte[0], 0);
+    public void released(StreamId id) throws RdbFormatException {
+        require(filler.release(id), "a released entry that is pending and has no consumer", id.toString());
     }
 
     @Override

@@ -30,14 +30,15 @@ final class StreamDecoder extends ValueDecoder {
         CONSUMER_NAME,
         CONSUMER,
         OWNED,
-        RELEASED_COUNT
+        RELEASED_COUNT,
+        RELEASED
     }
 
     private final RdbVisitor visitor;
     private final boolean hasExtendedMetadata;
     private final boolean hasProducers;
     private final boolean hasReleased;
-    private final StreamProducersRecord producers = new StreamProducersRecord();
+    private final StreamProducersRecord producers;
     private final Map<Part, List<Token>> tokens = new EnumMap<>(Part.class);
     private final long[] numbers = new long[9];
     private RdbVisitor.Stream sink = RdbVisitor.Stream.DISCARD;
@@ -49,11 +50,13 @@ final class StreamDecoder extends ValueDecoder {
     private long pending;
     private long consumers;
     private long owned;
+    private long released;
     private boolean awaitsReleased;
     private boolean isInProducers;
 
     StreamDecoder(RdbVisitor visitor, RdbType type) {
         this.visitor = visitor;
+        this.producers = new StreamProducersRecord(visitor);
         this.hasExtendedMetadata = type != RdbType.STREAM_LISTPACKS;
         this.hasReleased = type == RdbType.STREAM_LISTPACKS_5;
         this.hasProducers = hasReleased || type == RdbType.STREAM_LISTPACKS_4;
@@ -68,6 +71,7 @@ final class StreamDecoder extends ValueDecoder {
         tokens.put(Part.CONSUMER, consumer);
         tokens.put(Part.OWNED, List.of(Token.FIXED_8, Token.FIXED_8));
         tokens.put(Part.RELEASED_COUNT, List.of(Token.LENGTH));
+        tokens.put(Part.RELEASED, tokensOf(Part.OWNED));
     }
 
     @Override
@@ -89,8 +93,7 @@ final class StreamDecoder extends ValueDecoder {
     @Override
     public Token take(RdbInput in) throws RdbFormatException {
         if (isInProducers) {
-            Token next = producers.take(in);
-            return next == Token.END ? end() : next;
+            return producers.take(in);
         }
         List<Token> all = tokensOf(part);
         if (all.getFirst() == Token.STRING && part != Part.NODE) {
@@ -140,7 +143,8 @@ final class StreamDecoder extends ValueDecoder {
             case CONSUMER -> {
                 consumers--;
                 owned = count(numbers[last], in);
-                sink.consumer(string, numbers[0]);
+                // As in Redis, the seen time stands in for the active time if the format has only one.
+                sink.consumer(string, numbers[0], numbers[last - 1]);
             }
             case OWNED -> {
                 owned--;
@@ -148,12 +152,11 @@ final class StreamDecoder extends ValueDecoder {
             }
             case RELEASED_COUNT -> {
                 awaitsReleased = false;
-                owned = count(numbers[0], in);
-                if (owned > 0) {
-                    sink.released();
-                    visitor.skipped("the XNACK marks of " + EntryRecord.describe(database, key)
-                            + "; the entries stay pending and can be claimed");
-                }
+                released = count(numbers[0], in);
+            }
+            case RELEASED -> {
+                released--;
+                sink.released(rawId());
             }
             case NODE_ID, GROUP_NAME, CONSUMER_NAME -> {
                 // Keep the ID or name in `string` for now. It is passed on together with the node, group or consumer
@@ -170,7 +173,7 @@ final class StreamDecoder extends ValueDecoder {
             case CONSUMER_NAME -> begin(Part.CONSUMER);
             case NODE_COUNT, NODE -> begin(nodes > 0 ? Part.NODE_ID : Part.METADATA);
             case GROUP, PENDING -> begin(pending > 0 ? Part.PENDING : Part.CONSUMERS);
-            case METADATA, CONSUMERS, CONSUMER, OWNED, RELEASED_COUNT -> {
+            case METADATA, CONSUMERS, CONSUMER, OWNED, RELEASED_COUNT, RELEASED -> {
                 if (owned > 0) {
                     yield begin(Part.OWNED);
                 }
@@ -180,22 +183,17 @@ final class StreamDecoder extends ValueDecoder {
                 if (awaitsReleased) {
                     yield begin(Part.RELEASED_COUNT);
                 }
+                if (released > 0) {
+                    yield begin(Part.RELEASED);
+                }
                 if (groups > 0) {
                     yield begin(Part.GROUP_NAME);
                 }
+                sink.end();
                 isInProducers = hasProducers;
-                yield hasProducers ? producers.begin() : end();
+                yield hasProducers ? producers.begin() : Token.END;
             }
         };
-    }
-
-    private Token end() throws RdbFormatException {
-        if (producers.isUsed()) {
-            visitor.skipped("the IDMP state of " + EntryRecord.describe(database, key)
-                    + "; repeated messages are no longer detected");
-        }
-        sink.end();
-        return Token.END;
     }
 
     private static long count(long number, RdbInput in) throws RdbFormatException {

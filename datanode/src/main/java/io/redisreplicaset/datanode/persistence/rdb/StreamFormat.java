@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
 ///     groups, ( name, last id, entries read, pending entries, ( id, time, deliveries )…
 ///               consumers, ( name, time, pending entries, id… )… )…
 /// ```
+/// Each [IdempotencyRecord] follows as an aux field. Redis ignores those in a snapshot, and in a DUMP payload it
+/// ignores all that follows the value.
 final class StreamFormat extends CollectionContinuation {
     private final StreamReader stream;
     private final Iterator<StreamNode> nodes;
     private final Iterator<GroupReader> groups;
+    private final Iterator<IdempotencyRecord> idempotency;
     private boolean hasMetadata;
 
     // The current consumer group's pending entries that have not been written yet.
@@ -34,6 +37,7 @@ final class StreamFormat extends CollectionContinuation {
         this.stream = stream;
         this.nodes = stream.nodes();
         this.groups = stream.groups();
+        this.idempotency = IdempotencyRecord.allOf(stream);
     }
 
     /// @return the unwritten remainder, or null if the value is complete
@@ -63,6 +67,8 @@ final class StreamFormat extends CollectionContinuation {
             consumer(consumers.next(), out);
         } else if (groups.hasNext()) {
             group(groups.next(), out);
+        } else if (idempotency.hasNext()) {
+            idempotency.next().writeAux(out);
         } else {
             return false;
         }

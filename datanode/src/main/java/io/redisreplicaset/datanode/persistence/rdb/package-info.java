@@ -39,7 +39,8 @@
 /// | `EntryRecord` | a key with its value |
 /// | `AuxRecord` | an aux field |
 /// | `ModuleRecord`, `KeyMetadataRecord`, `ModuleValues` | skip what modules have written |
-/// | `ArrayRecord`, `StreamProducersRecord` | skip an array; a stream's IDMP state |
+/// | `ArrayRecord` | skips an array |
+/// | `StreamProducersRecord`, [IdempotencyRecord] | a stream's IDMP state: in Redis's format; in this server's |
 /// | `LibraryRecord`, `NumbersRecord` | a function library; a fixed count of numbers |
 ///
 /// | values | duty |

@@ -51,6 +51,8 @@ public final class RandomWrites {
             XACK @stream @group ... $id; XCLAIM @stream @group @consumer 0 ... $id
             XAUTOCLAIM @stream @group @consumer 0 0; XDELEX @stream DELREF IDS 2 $id $id
             XACKDEL @stream @group ACKED IDS 2 $id $id; XTRIM @stream MAXLEN 200 ACKED
+            XNACK @stream @group FAIL IDS 2 $id $id FORCE; XIDMPRECORD @stream @producer $member $id
+            XADD @once IDMP @producer $count * field $value; XCFGSET @once IDMP-MAXSIZE $count
             MSETEX 2 @string $value @string $value PX $millis; DELEX @number IFNE 1; INCREX @number PX $millis
             PEXPIRE $any $millis; PERSIST $any; COPY $any @other REPLACE; MOVE $any $database; SELECT $database
             EXPIREAT $any 4000000000; PEXPIREAT $any 4000000000000; EVAL redis.call('incr',KEYS[1]) 1 @number

@@ -64,7 +64,7 @@ final class CollectionBuilderTest {
                     stream.group(new byte[1], StreamId.LAST, true, 0);
                     for (int i = 1; i < LARGE_BYTES; i++) {
                         stream.pending(new StreamId(i, 0), 0, 1);
-                        stream.consumer(ByteBuffer.allocate(4).putInt(i).array(), 0);
+                        stream.consumer(ByteBuffer.allocate(4).putInt(i).array(), 0, 0);
                         stream.owns(new StreamId(i, 0));
                     }
                 })

@@ -189,13 +189,11 @@ final class RdbReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-8.6.rdb, 1", "redis-8.8.rdb, 2"})
-    void reads_the_streams_of_redis_8_and_reports_what_it_drops(String name, int dropped) throws RdbFormatException {
+    @ValueSource(strings = {"redis-8.6.rdb", "redis-8.8.rdb"})
+    void reads_the_streams_of_redis_8_and_drops_nothing(String name) throws RdbFormatException {
         assertThat(ReadSnapshot.inPieces(ReadSnapshot.file(name), 1).events)
                 .contains("stream plain", "stream jobs", "stream once")
-                .filteredOn(event -> event.startsWith("skipped"))
-                .hasSize(dropped)
-                .anyMatch(event -> event.contains("the IDMP state of key 'once'"));
+                .noneMatch(event -> event.startsWith("skipped"));
     }
 
     @Test

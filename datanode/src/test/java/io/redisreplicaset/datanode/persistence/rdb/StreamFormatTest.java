@@ -87,8 +87,8 @@ final class StreamFormatTest {
         }
 
         @Override
-        public void consumer(byte[] name, long seenMillis) {
-            assertThat(filler.consumer(name, seenMillis)).isTrue();
+        public void consumer(byte[] name, long seenMillis, long activeMillis) {
+            assertThat(filler.consumer(name, seenMillis, activeMillis)).isTrue();
         }
 
         @Override
@@ -209,5 +209,6 @@ final class StreamFormatTest {
         assertThat(pending.deliveries()).isEqualTo(3);
         assertThat(pending.consumer().name()).isEqualTo(ascii("c"));
         assertThat(pending.consumer().seenMillis()).isEqualTo(5678);
+        assertThat(pending.consumer().activeMillis()).isEqualTo(type == 21 ? 5555 : 5678);
     }
 }

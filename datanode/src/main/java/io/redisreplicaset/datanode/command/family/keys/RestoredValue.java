@@ -3,11 +3,13 @@ package io.redisreplicaset.datanode.command.family.keys;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.keyspace.ChunkedStringBuilder;
 import io.redisreplicaset.datanode.persistence.rdb.CollectionBuilder;
+import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.persistence.rdb.StreamBuilder;
 import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.StreamRestorer;
+import io.redisreplicaset.datanode.value.StreamValue;
 import org.jspecify.annotations.Nullable;
 
 /// The value that RESTORE decodes. It is stored under its key only after it is fully validated.
@@ -56,6 +58,14 @@ final class RestoredValue implements RdbVisitor {
         StreamRestorer filler = new StreamRestorer(in.node().keyspace().values());
         filled = filler.stream();
         return new StreamBuilder(filler, () -> 0, () -> {});
+    }
+
+    @Override
+    public void idempotency(IdempotencyRecord record) {
+        if (filled instanceof StreamValue stream) {
+            in.node().keyspace().memory().reserveForElement(record.size());
+            record.applyTo(stream);
+        }
     }
 
     /// Whether the value is valid: a collection must be non-empty and have no duplicate members or fields.

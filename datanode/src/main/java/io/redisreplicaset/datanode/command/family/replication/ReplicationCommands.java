@@ -19,6 +19,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.client.BlockReason;
+import io.redisreplicaset.datanode.command.family.shared.IdempotencyChanges;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -74,7 +75,7 @@ public final class ReplicationCommands {
                 .complexity("O(1)")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, STREAM_FRAMING)
-                .runs(in -> in.node().replication().replconf(in)));
+                .runs(ReplicationCommands::replconf));
         table.add(define(
                         CommandGroup.SERVER,
                         "role",
@@ -192,6 +193,14 @@ public final class ReplicationCommands {
         @Override
         public void write(RespWriter reply) {
             reply.integer(replication.replicasAt(offset));
+        }
+    }
+
+    private static void replconf(Invocation in) {
+        if (IdempotencyChanges.isReplicated(in)) {
+            IdempotencyChanges.applyReplicated(in);
+        } else {
+            in.node().replication().replconf(in);
         }
     }
 }

@@ -26,6 +26,10 @@ final class ConsumerGroupChanges {
     /// are counted separately.
     private static final int XCLAIM_BYTES = 256;
 
+    /// A released entry's delivery time is set back by about 31 years. It then sorts before all delivered entries, in
+    /// the order of release, and is idle even on a replica that lacks XNACK.
+    private static final long RELEASED_AGE_MILLIS = 1_000_000_000_000L;
+
     private static final byte[] XCLAIM = Ascii.bytes("XCLAIM");
     private static final byte[] XGROUP = Ascii.bytes("XGROUP");
     private static final byte[] ZERO = Ascii.bytes("0");
@@ -103,6 +107,19 @@ final class ConsumerGroupChanges {
     void assign(StreamId id, ConsumerReader consumer, long deliveredMillis, long deliveries) {
         propagateClaim(group.assign(id, consumer, deliveredMillis, deliveries));
         group.active(consumer, in.nowMillis());
+    }
+
+    /// Releases an entry for XNACK. A command from a Redis master is not rewritten: replicas receive it as it came.
+    void release(StreamId id, long deliveries) {
+        PendingEntry entry = group.release(id, Math.max(0, in.nowMillis() - RELEASED_AGE_MILLIS), deliveries);
+        if (in.client().isUpstream()) {
+            in.changed();
+        } else if (stream.has(id)) {
+            propagateClaim(entry);
+            in.changed();
+        } else {
+            dropPending(entry); // as the XCLAIM of a deleted entry does on a replica
+        }
     }
 
     /// Records a read or claim that may have found nothing: it still creates the consumer or updates its

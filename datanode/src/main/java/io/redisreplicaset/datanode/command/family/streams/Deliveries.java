@@ -186,7 +186,7 @@ final class Deliveries {
             ConsumerReader consumer =
                     work.consumer(consumerName(), options.needsNoAcknowledgement() || entries.after != null);
             for (PendingEntry idle : entries.claimed) {
-                work.assign(idle.id(), consumer, in.nowMillis(), idle.deliveries() + 1);
+                work.assign(idle.id(), consumer, in.nowMillis(), idle.nextDeliveries());
             }
             if (entries.after == null) {
                 commitNew(work, consumer, entries.entries);
@@ -219,7 +219,7 @@ final class Deliveries {
         for (long i = 0; i < count && entry != null; i++) {
             StreamId id = entry.id();
             if (work.stream.has(id)) {
-                work.group.assign(id, consumer, in.nowMillis(), entry.deliveries() + 1);
+                work.group.assign(id, consumer, in.nowMillis(), entry.nextDeliveries());
             }
             entry = pendingAfter(work, consumer, id);
         }

@@ -182,12 +182,13 @@ final class GroupClaims {
             }
             return false;
         }
-        boolean isBusy = entry != null && minIdle > 0 && in.nowMillis() - entry.deliveredMillis() < minIdle;
+        boolean isBusy = entry != null && !entry.isIdleFor(minIdle, in.nowMillis());
         if (isBusy || (entry == null && !options.isForced)) {
             return false;
         }
         long before = entry == null ? 1 : entry.deliveries();
-        long deliveries = options.deliveries >= 0 ? options.deliveries : options.wantsIds ? before : before + 1;
+        long after = entry == null ? 2 : entry.nextDeliveries();
+        long deliveries = options.deliveries >= 0 ? options.deliveries : options.wantsIds ? before : after;
         work.claim(id, options.delivered, deliveries, options.wantsIds, ID_BYTES);
         return true;
     }
@@ -270,8 +271,8 @@ final class GroupClaims {
                 in.reply().reserve(trailerBytes);
                 work.dropPending(entry);
                 deleted.add(id);
-            } else if (minIdle == 0 || in.nowMillis() - entry.deliveredMillis() >= minIdle) {
-                long deliveries = entry.deliveries() + (wantsIds ? 0 : 1);
+            } else if (entry.isIdleFor(minIdle, in.nowMillis())) {
+                long deliveries = wantsIds ? entry.deliveries() : entry.nextDeliveries();
                 work.claim(id, in.nowMillis(), deliveries, wantsIds, trailerBytes);
                 claimed++;
             }

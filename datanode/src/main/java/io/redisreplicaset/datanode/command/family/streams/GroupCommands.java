@@ -282,12 +282,11 @@ final class GroupCommands {
         int count = 0;
         PendingEntry entry = from(group, consumer, from);
         while (count < max && entry != null && !entry.id().isAfter(to)) {
-            long idle = in.nowMillis() - entry.deliveredMillis();
-            if (minIdle == 0 || idle >= minIdle) {
+            if (entry.isIdleFor(minIdle, in.nowMillis())) {
                 in.reply().array(4);
                 EntryReply.id(in.reply(), entry.id());
-                in.reply().bulk(entry.consumer().name());
-                in.reply().integer(Math.max(0, idle));
+                in.reply().bulk(entry.shownConsumer());
+                in.reply().integer(entry.isReleased() ? -1 : IdleEntries.idleMillis(entry, in.nowMillis()));
                 in.reply().integer(entry.deliveries());
                 count++;
             }
@@ -318,7 +317,7 @@ final class GroupCommands {
         int mark = in.reply().length();
         int[] count = new int[1];
         group.consumers().forEachRemaining(consumer -> {
-            if (consumer.pendingCount() > 0) {
+            if (consumer.pendingCount() > 0 && !consumer.holdsReleased()) {
                 in.reply().array(2);
                 in.reply().bulk(consumer.name());
                 in.reply().bulk(consumer.pendingCount());

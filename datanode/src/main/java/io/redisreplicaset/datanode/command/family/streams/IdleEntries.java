@@ -37,6 +37,6 @@ record IdleEntries(List<PendingEntry> entries, long nextMillis) {
     }
 
     static long idleMillis(PendingEntry entry, long nowMillis) {
-        return Math.max(0, nowMillis - entry.deliveredMillis());
+        return Math.max(0, nowMillis - entry.shownDeliveredMillis());
     }
 }

@@ -8,12 +8,15 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.IdempotencyChanges;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.value.IdempotentId;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamTrim;
 import io.redisreplicaset.datanode.value.StreamValue;
@@ -29,7 +32,8 @@ final class StreamAdds {
     static void register(CommandTable table) {
         table.add(define(CommandGroup.STREAM, "xadd", -5, "5.0.0", "Adds an entry to a stream.")
                 .arguments("""
-                        key [NOMKSTREAM@6.2.0] [condition(KEEPREF|DELREF|ACKED)@8.2.0] [trim(strategy(MAXLEN|
+                        key [NOMKSTREAM@6.2.0] [condition(KEEPREF|DELREF|ACKED)@8.2.0]
+                        [idmp(IDMPAUTO=pid|IDMP=idmp(pid iid))@8.6.0] [trim(strategy(MAXLEN|
                         MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)] threshold
                         [LIMIT=count:integer@6.2.0])] id-selector('*'=auto-id:token|id) data(field value)...
                         """)
@@ -66,8 +70,41 @@ final class StreamAdds {
             in.reply().nil();
             return;
         }
+        IdempotencyOption idempotency = options.idempotency();
+        if (idempotency == null) {
+            StreamId id = nextId(options, present);
+            append(in, options, present, id);
+            EntryReply.id(in.reply(), id);
+        } else if (in.client().isUpstream() && options.generatesId()) {
+            // Redis replicates a new entry with its ID, and a repeated message as it came.
+            IdempotencyCommands.countDuplicate(in);
+            in.reply().nil();
+        } else {
+            appendOnce(in, options, present, idempotency);
+        }
+    }
+
+    private static void appendOnce(
+            Invocation in, TrimOptions options, @Nullable StreamValue present, IdempotencyOption idempotency) {
+        byte[] producer = idempotency.producer(in);
+        byte[] message = idempotency.message(in, options.idAt() + 1);
+        StreamId earlier = IdempotencyCommands.earlierEntry(in, present, producer, message);
+        if (earlier != null) {
+            IdempotencyCommands.countDuplicate(in);
+            EntryReply.id(in.reply(), earlier);
+            return;
+        }
         StreamId id = nextId(options, present);
-        int[] fieldRanges = fieldRanges(in, fieldsAt);
+        IdempotencyRecord record = new IdempotencyRecord(
+                IdempotencyCommands.header(in, present).plusAdded(), new IdempotentId(producer, message, id));
+        IdempotencyChanges.reserve(in, record);
+        IdempotencyChanges.commit(in, append(in, options, present, id), record);
+        EntryReply.id(in.reply(), id);
+    }
+
+    /// Adds the entry, trims and propagates. Returns the stream, which is created if necessary.
+    private static StreamValue append(Invocation in, TrimOptions options, @Nullable StreamValue present, StreamId id) {
+        int[] fieldRanges = fieldRanges(in, options.idAt() + 1);
         StreamValue stream = present;
         if (stream == null) {
             stream = StreamValue.create(in.node().keyspace().values());
@@ -82,8 +119,7 @@ final class StreamAdds {
         if (trim != null && options.policy() != ReferencePolicy.KEEPREF) {
             in.propagateInstead(options.toPlainAdd(name));
             trimWithPolicy(in, stream, trim, options.policy());
-            in.reply().bulk(name);
-            return;
+            return stream;
         }
         if (trim != null && stream.trim(trim) > 0) {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
@@ -91,7 +127,7 @@ final class StreamAdds {
         if (options.generatesId() || options.needsRewrite()) {
             in.propagateInstead(options.toDeterministicCommand(options.generatesId() ? name : null, stream));
         }
-        in.reply().bulk(name);
+        return stream;
     }
 
     private static StreamId nextId(TrimOptions options, @Nullable StreamValue present) {

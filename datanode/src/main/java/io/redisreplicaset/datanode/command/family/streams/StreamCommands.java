@@ -69,6 +69,8 @@ public final class StreamCommands {
         StreamReads.register(table);
         GroupCommands.register(table);
         GroupClaims.register(table);
+        NackCommand.register(table);
+        IdempotencyCommands.register(table);
         StreamInfo.register(table);
     }
 

@@ -14,14 +14,22 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
 import io.redisreplicaset.datanode.value.ConsumerReader;
 import io.redisreplicaset.datanode.value.GroupReader;
+import io.redisreplicaset.datanode.value.IdempotencyHeader;
+import io.redisreplicaset.datanode.value.IdempotencyReader;
+import io.redisreplicaset.datanode.value.IdempotentId;
 import io.redisreplicaset.datanode.value.PendingEntry;
 import io.redisreplicaset.datanode.value.StreamEntries;
 import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamReader;
 import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.function.Consumer;
 
 /// XINFO: describes a stream, its consumer groups and their consumers.
+///
+/// The fields for IDMP and XNACK appear only where those are in use, because some clients of Redis 7.4 reject
+/// unknown fields.
 final class StreamInfo {
     private static final long DEFAULT_COUNT = 10;
 
@@ -90,7 +98,8 @@ final class StreamInfo {
         long max = hasCount ? in.longArgument(5) : DEFAULT_COUNT;
         RespWriter reply = in.reply();
         StreamReader reader = stream.reader();
-        reply.map(isFull ? 9 : 10);
+        IdempotencyReader idempotency = reader.idempotency();
+        reply.map((isFull ? 9 : 10) + (idempotency == null ? 0 : 6));
         number(reply, "length", reader.length());
         number(reply, "radix-tree-keys", reader.nodeCount());
         number(reply, "radix-tree-nodes", RadixTreeShape.nodes(reader.nodes(), reader.nodeCount()));
@@ -98,13 +107,38 @@ final class StreamInfo {
         id(reply, "max-deleted-entry-id", reader.highestDeletedId());
         number(reply, "entries-added", reader.added());
         id(reply, "recorded-first-entry-id", reader.firstId());
+        if (idempotency != null) {
+            idempotency(in, idempotency);
+        }
         if (isFull) {
-            full(reply, reader, max < 0 ? DEFAULT_COUNT : max);
+            full(reply, stream, max < 0 ? DEFAULT_COUNT : max);
             return;
         }
         number(reply, "groups", reader.groupCount());
         edge(reply, "first-entry", stream.entries(StreamId.FIRST, StreamId.LAST, false));
         edge(reply, "last-entry", stream.entries(StreamId.FIRST, StreamId.LAST, true));
+    }
+
+    private static void idempotency(Invocation in, IdempotencyReader table) {
+        IdempotencyHeader header = table.header();
+        long producers = 0;
+        long tracked = 0;
+        byte[] producer = null;
+        for (Iterator<IdempotentId> ids = table.ids(); ids.hasNext(); ) {
+            in.spend(1);
+            IdempotentId id = ids.next();
+            if (!header.hasExpired(id, in.nowMillis())) {
+                tracked++;
+                producers += Arrays.equals(producer, id.producer()) ? 0 : 1;
+                producer = id.producer();
+            }
+        }
+        number(in.reply(), "idmp-duration", header.durationSeconds());
+        number(in.reply(), "idmp-maxsize", header.maxSize());
+        number(in.reply(), "pids-tracked", producers);
+        number(in.reply(), "iids-tracked", tracked);
+        number(in.reply(), "iids-added", header.added());
+        number(in.reply(), "iids-duplicates", header.duplicates());
     }
 
     private static void edge(RespWriter reply, String name, StreamEntries entries) {
@@ -119,21 +153,39 @@ final class StreamInfo {
     /// Writes the entries and consumer groups for XINFO STREAM FULL.
     ///
     /// @param max the COUNT option, which limits the entry list and each list of pending entries; 0 for no limit
-    private static void full(RespWriter reply, StreamReader stream, long max) {
+    private static void full(RespWriter reply, StreamValue value, long max) {
+        StreamReader stream = value.reader();
         reply.bulk("entries");
         EntryReply.entries(reply, stream.entries(), max);
         reply.bulk("groups");
         reply.array((int) stream.groupCount());
-        stream.groups().forEachRemaining(group -> {
-            reply.map(7);
+        value.allGroups().forEach(group -> {
+            ConsumerReader holder = group.releasedHolder();
+            long released = holder == null ? 0 : holder.pendingCount();
+            reply.map(released == 0 ? 7 : 8);
             reply.bulk("name");
             reply.bulk(group.name());
             progress(reply, stream, group);
             number(reply, "pel-count", group.pendingCount());
+            if (released > 0) {
+                number(reply, "nacked-count", released);
+            }
             pending(reply, group.pending(), group.pendingCount(), max, true);
             reply.bulk("consumers");
-            reply.array((int) group.consumerCount());
-            group.consumers().forEachRemaining(consumer -> consumer(reply, consumer, max));
+            consumerArray(reply, group, consumer -> consumer(reply, consumer, max));
+        });
+    }
+
+    private static long shownConsumers(ConsumerGroup group) {
+        return group.consumerCount() - (group.releasedHolder() == null ? 0 : 1);
+    }
+
+    private static void consumerArray(RespWriter reply, ConsumerGroup group, Consumer<ConsumerReader> element) {
+        reply.array((int) shownConsumers(group));
+        group.consumers().forEachRemaining(consumer -> {
+            if (!consumer.holdsReleased()) {
+                element.accept(consumer);
+            }
         });
     }
 
@@ -157,9 +209,9 @@ final class StreamInfo {
             reply.array(namesConsumer ? 4 : 3);
             EntryReply.id(reply, entry.id());
             if (namesConsumer) {
-                reply.bulk(entry.consumer().name());
+                reply.bulk(entry.shownConsumer());
             }
-            reply.integer(entry.deliveredMillis());
+            reply.integer(entry.shownDeliveredMillis());
             reply.integer(entry.deliveries());
         }
     }
@@ -178,14 +230,15 @@ final class StreamInfo {
     }
 
     private static void groups(Invocation in) {
-        StreamReader stream = value(in).reader();
+        StreamValue value = value(in);
+        StreamReader stream = value.reader();
         RespWriter reply = in.reply();
         reply.array((int) stream.groupCount());
-        stream.groups().forEachRemaining(group -> {
+        value.allGroups().forEach(group -> {
             reply.map(6);
             reply.bulk("name");
             reply.bulk(group.name());
-            number(reply, "consumers", group.consumerCount());
+            number(reply, "consumers", shownConsumers(group));
             number(reply, "pending", group.pendingCount());
             progress(reply, stream, group);
         });
@@ -198,8 +251,7 @@ final class StreamInfo {
                     "NOGROUP No such consumer group '" + in.text(3) + "' for key name '" + in.text(2) + "'");
         }
         RespWriter reply = in.reply();
-        reply.array((int) group.consumerCount());
-        group.consumers().forEachRemaining(consumer -> {
+        consumerArray(reply, group, consumer -> {
             reply.map(4);
             reply.bulk("name");
             reply.bulk(consumer.name());

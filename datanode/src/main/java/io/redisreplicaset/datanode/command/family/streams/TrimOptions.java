@@ -38,6 +38,8 @@ final class TrimOptions {
     /// The argument index of the policy; 0 if there is none.
     private int policyAt;
 
+    private @Nullable IdempotencyOption idempotency;
+
     private TrimOptions(Invocation in, boolean isAdd) {
         this.in = in;
         this.isAdd = isAdd;
@@ -76,9 +78,12 @@ final class TrimOptions {
         if (!isAdd) {
             throw ErrorReply.syntax();
         }
-        StreamCommands.require(
-                !in.is(at, "idmp") && !in.is(at, "idmpauto"),
-                "XADD with IDMP or IDMPAUTO is not supported: this server does not store idempotency IDs");
+        IdempotencyOption option = IdempotencyOption.parse(in, at);
+        if (option != null) {
+            StreamCommands.require(idempotency == null, "syntax error, IDMP/IDMPAUTO specified multiple times");
+            idempotency = option;
+            return option.end();
+        }
         if (in.is(at, "nomkstream")) {
             onlyIfExists = true;
         } else {
@@ -106,6 +111,9 @@ final class TrimOptions {
     private void check() {
         if (idAt != 0 && !in.is(idAt, "*")) {
             id(StreamId.FIRST); // parse the entry ID now, so that an invalid ID is the first error reported
+            StreamCommands.require(
+                    idempotency == null || in.client().isUpstream(),
+                    "syntax error, IDMP/IDMPAUTO can be used only with auto-generated IDs");
         }
         StreamCommands.require(
                 limit == 0 || boundAt != 0,
@@ -130,6 +138,11 @@ final class TrimOptions {
 
     ReferencePolicy policy() {
         return policy;
+    }
+
+    @Nullable
+    IdempotencyOption idempotency() {
+        return idempotency;
     }
 
     int idAt() {
@@ -178,7 +191,7 @@ final class TrimOptions {
     // --- rewriting XADD and XTRIM for replicas ---
 
     /// Rewrites the command for deterministic propagation: with the generated id, an exact threshold instead of
-    /// `~`, and without KEEPREF, which is the default and unknown to Redis 7.0.
+    /// `~`, and without KEEPREF (the default) and IDMP, which Redis 7.0 lacks.
     ///
     /// @param stream the stream after trimming
     byte[][] toDeterministicCommand(byte @Nullable [] id, StreamValue stream) {
@@ -193,12 +206,21 @@ final class TrimOptions {
         if (id != null) {
             words[idAt] = id;
         }
-        return policyAt == 0
+        return !hasLaterOptions()
                 ? words
                 : IntStream.range(0, words.length)
-                        .filter(i -> i != policyAt)
+                        .filter(i -> !isInLaterOption(i))
                         .mapToObj(i -> words[i])
                         .toArray(byte[][]::new);
+    }
+
+    private boolean hasLaterOptions() {
+        return policyAt != 0 || idempotency != null;
+    }
+
+    private boolean isInLaterOption(int index) {
+        return (policyAt != 0 && index == policyAt)
+                || (idempotency != null && index >= idempotency.at() && index < idempotency.end());
     }
 
     /// Rewrites XADD without its options, for a trim that is propagated separately.
@@ -217,8 +239,8 @@ final class TrimOptions {
         return base == null ? StreamId.LAST : base;
     }
 
-    /// Whether the trimming options cannot be propagated as they are.
+    /// Whether the options cannot be propagated as they are.
     boolean needsRewrite() {
-        return isApproximate || policyAt != 0;
+        return isApproximate || hasLaterOptions();
     }
 }

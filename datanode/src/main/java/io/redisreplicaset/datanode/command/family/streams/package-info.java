@@ -12,6 +12,8 @@
 /// | `EntryRemoval` | removes entries under a policy, and propagates that |
 /// | `StreamDeletes` | XDELEX and XACKDEL |
 /// | `IdleEntries` | finds the entries for XREADGROUP with CLAIM |
+/// | `NackCommand` | XNACK |
+/// | `IdempotencyOption`, `IdempotencyCommands` | IDMP and IDMPAUTO of XADD; XCFGSET and XIDMPRECORD |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.streams;
 

@@ -9,6 +9,7 @@ import static io.redisreplicaset.datanode.command.spec.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.family.shared.KeyDeletion;
+import io.redisreplicaset.datanode.command.family.shared.Xxh3;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.command.spec.KeyUse;

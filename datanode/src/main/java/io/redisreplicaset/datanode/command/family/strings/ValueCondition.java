@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command.family.strings;
 
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.family.shared.Xxh3;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.resp.Request;

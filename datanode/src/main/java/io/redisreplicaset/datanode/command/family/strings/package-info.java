@@ -6,7 +6,6 @@
 /// | `SetCommand` | SET, SETNX, SETEX, PSETEX and GETEX |
 /// | `NumberCommands` | INCR, DECR and their variants |
 /// | `LcsCommand`, `LongestCommonSubsequence` | LCS; its algorithm |
-/// | `Xxh3` | the hash function of DIGEST |
 /// | `ValueCondition` | IFEQ, IFNE, IFDEQ and IFDNE |
 /// | `CompareCommands` | DELEX, DELIFEQ and DIGEST |
 /// | `SetOptions` | the options of SET and MSETEX |

@@ -1,4 +1,4 @@
-package io.redisreplicaset.datanode.command.family.strings;
+package io.redisreplicaset.datanode.command.family.shared;
 
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import java.nio.ByteBuffer;
@@ -6,17 +6,17 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /// The 64-bit XXH3 hash with seed 0 and the default secret. The algorithm fixes every constant and offset here.
-final class Xxh3 {
+public final class Xxh3 {
     private static final long PRIME32_1 = 0x9E3779B1L;
-    private static final long PRIME32_2 = 0x85EBCA77L;
+    static final long PRIME32_2 = 0x85EBCA77L;
     private static final long PRIME32_3 = 0xC2B2AE3DL;
-    private static final long PRIME64_1 = 0x9E3779B185EBCA87L;
-    private static final long PRIME64_2 = 0xC2B2AE3D27D4EB4FL;
+    static final long PRIME64_1 = 0x9E3779B185EBCA87L;
+    static final long PRIME64_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long PRIME64_3 = 0x165667B19E3779F9L;
-    private static final long PRIME64_4 = 0x85EBCA77C2B2AE63L;
+    static final long PRIME64_4 = 0x85EBCA77C2B2AE63L;
     private static final long PRIME64_5 = 0x27D4EB2F165667C5L;
     private static final long PRIME_MX1 = 0x165667919E3779F9L;
-    private static final long PRIME_MX2 = 0x9FB21C651E98DF25L;
+    static final long PRIME_MX2 = 0x9FB21C651E98DF25L;
     private static final int STRIPE_BYTES = 64;
     private static final int BLOCK_BYTES = 1024;
     private static final ByteBuffer SECRET = littleEndian(HexFormat.of()
@@ -27,10 +27,16 @@ final class Xxh3 {
                     + "eac5ac8334d3ebc3c581a0fffa1363eb170ddd51b7f0da49d316552629d4689e"
                     + "2b16be587d47a1fc8ff8b8d17ad031ce45cb3a8f95160428afd7fbcabb4b407e"));
 
+    /// An input that is read in parts.
+    @FunctionalInterface
+    interface Input {
+        void copyOut(int from, byte[] to, int offset, int count);
+    }
+
     private Xxh3() {}
 
     /// The hash as 16 lower-case hexadecimal digits.
-    static String hex(StoredString value) {
+    public static String hex(StoredString value) {
         return HexFormat.of().toHexDigits(value.length() > 240 ? ofLong(value) : ofShort(littleEndian(value.bytes())));
     }
 
@@ -88,12 +94,15 @@ final class Xxh3 {
         return avalanche(hash + mixAt(input, length - 16, 119));
     }
 
-    /// Reads the value block by block, because it may be larger than the heap.
     private static long ofLong(StoredString value) {
+        return merge(lanes(value::copyOut, value.length()), value.length() * PRIME64_1, 11);
+    }
+
+    /// Accumulates more than 240 bytes. They are read block by block, because they may be larger than the heap.
+    static long[] lanes(Input value, int length) {
         long[] lanes = {PRIME32_3, PRIME64_1, PRIME64_2, PRIME64_3, PRIME64_4, PRIME32_2, PRIME64_5, PRIME32_1};
         byte[] block = new byte[BLOCK_BYTES];
         ByteBuffer input = littleEndian(block);
-        int length = value.length();
         // The last byte always belongs to the final stripe, which may overlap the one before it.
         for (int from = 0; from < length - 1; ) {
             int count = Math.min(BLOCK_BYTES, length - 1 - from);
@@ -108,9 +117,13 @@ final class Xxh3 {
         }
         value.copyOut(length - STRIPE_BYTES, block, 0, STRIPE_BYTES);
         accumulate(lanes, input, 0, 121);
-        long hash = length * PRIME64_1;
+        return lanes;
+    }
+
+    static long merge(long[] lanes, long start, int secretAt) {
+        long hash = start;
         for (int i = 0; i < lanes.length; i += 2) {
-            hash += mix(lanes[i], lanes[i + 1], 11 + 8 * i);
+            hash += mix(lanes[i], lanes[i + 1], secretAt + 8 * i);
         }
         return avalanche(hash);
     }
@@ -130,7 +143,7 @@ final class Xxh3 {
         }
     }
 
-    private static long mixAt(ByteBuffer input, int at, int secretAt) {
+    static long mixAt(ByteBuffer input, int at, int secretAt) {
         return mix(input.getLong(at), input.getLong(at + 8), secretAt);
     }
 
@@ -142,11 +155,11 @@ final class Xxh3 {
         return (one * other) ^ Math.unsignedMultiplyHigh(one, other);
     }
 
-    private static long secretPair(int at) {
+    static long secretPair(int at) {
         return SECRET.getLong(at) ^ SECRET.getLong(at + 8);
     }
 
-    private static long avalanche(long hash) {
+    static long avalanche(long hash) {
         return xorShift(xorShift(hash, 37) * PRIME_MX1, 32);
     }
 
@@ -154,11 +167,11 @@ final class Xxh3 {
         return xorShift(xorShift(xorShift(hash, 33) * PRIME64_2, 29) * PRIME64_3, 32);
     }
 
-    private static long xorShift(long hash, int bits) {
+    static long xorShift(long hash, int bits) {
         return hash ^ (hash >>> bits);
     }
 
-    private static ByteBuffer littleEndian(byte[] bytes) {
+    static ByteBuffer littleEndian(byte[] bytes) {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 }
