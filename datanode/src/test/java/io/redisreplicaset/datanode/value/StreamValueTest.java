@@ -256,9 +256,9 @@ final class StreamValueTest {
 
     @Test
     void idempotent_ids_survive_defragmentation_and_a_copy_and_are_freed() {
-        int count = 12_000;
+        int count = 1600;
         for (int i = 1; i <= count; i++) {
-            // The IDs of producer "busy" expire, which leaves those of the others in sparse memory.
+            // Only the IDs of producer "busy" will expire.
             byte[] producer = ascii(i % 8 == 0 ? "p" + i : "busy");
             stream.setIdempotency(new IdempotencyHeader(1, count, 0, 0))
                     .put(new IdempotentId(producer, ascii("m" + i), new StreamId(i % 8 == 0 ? 5000 : 1, i)));

@@ -72,9 +72,7 @@ final class StreamAdds {
         }
         IdempotencyOption idempotency = options.idempotency();
         if (idempotency == null) {
-            StreamId id = nextId(options, present);
-            append(in, options, present, id);
-            EntryReply.id(in.reply(), id);
+            append(in, options, present, nextId(options, present), null);
         } else if (in.client().isUpstream() && options.generatesId()) {
             // Redis replicates a new entry with its ID, and a repeated message as it came.
             IdempotencyCommands.countDuplicate(in);
@@ -98,12 +96,11 @@ final class StreamAdds {
         IdempotencyRecord record = new IdempotencyRecord(
                 IdempotencyCommands.header(in, present).plusAdded(), new IdempotentId(producer, message, id));
         IdempotencyChanges.reserve(in, record);
-        IdempotencyChanges.commit(in, append(in, options, present, id), record);
-        EntryReply.id(in.reply(), id);
+        append(in, options, present, id, record);
     }
 
-    /// Adds the entry, trims and propagates. Returns the stream, which is created if necessary.
-    private static StreamValue append(Invocation in, TrimOptions options, @Nullable StreamValue present, StreamId id) {
+    /// @param record the entry's idempotent ID, if it has one
+private static void append(Invocation in, TrimOptions options, @Nullable StreamValue present, StreamId id, @Nullable IdempotencyRecord record) {
         int[] fieldRanges = fieldRanges(in, options.idAt() + 1);
         StreamValue stream = present;
         if (stream == null) {
@@ -115,11 +112,19 @@ final class StreamAdds {
         in.event(KeyspaceEvents.STREAM, "xadd", 1);
         in.changed();
         byte[] name = Ids.bytes(id);
+trimAndPropagate(in, options, stream, name);
+if (record != null) {
+IdempotencyChanges.commit(in, stream, record);
+}
+in.reply().bulk(name);
+}
+
+private static void trimAndPropagate(Invocation in, TrimOptions options, StreamValue stream, byte[] name) {
         StreamTrim trim = options.trim();
         if (trim != null && options.policy() != ReferencePolicy.KEEPREF) {
             in.propagateInstead(options.toPlainAdd(name));
             trimWithPolicy(in, stream, trim, options.policy());
-            return stream;
+            return;
         }
         if (trim != null && stream.trim(trim) > 0) {
             in.event(KeyspaceEvents.STREAM, "xtrim", 1);
@@ -127,7 +132,6 @@ final class StreamAdds {
         if (options.generatesId() || options.needsRewrite()) {
             in.propagateInstead(options.toDeterministicCommand(options.generatesId() ? name : null, stream));
         }
-        return stream;
     }
 
     private static StreamId nextId(TrimOptions options, @Nullable StreamValue present) {
