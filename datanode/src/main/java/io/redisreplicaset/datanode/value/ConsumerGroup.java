@@ -49,7 +49,8 @@ public final class ConsumerGroup extends GroupReader {
         return new ConsumerReader(memory, added);
     }
 
-    /// The consumer that [holds the released entries][ConsumerReader#holdsReleased]; null before the first release.
+    /// The consumer that [holds the released entries][ConsumerReader#holdsReleased]; null before the first
+    /// release.
     public @Nullable ConsumerReader releasedHolder() {
         return consumer(ConsumerReader.RELEASED);
     }

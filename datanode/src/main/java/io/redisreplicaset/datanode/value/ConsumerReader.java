@@ -31,8 +31,8 @@ public final class ConsumerReader {
         return NAMED.name(data, record);
     }
 
-    /// Whether this is the hidden consumer that holds the entries which XNACK has released. In Redis 8.8 they have no
-    /// consumer, which the commands and the RDB format of Redis 7.0 cannot express.
+    /// Whether this is the hidden consumer that holds the entries which XNACK has released. In Redis 8.8 they
+    /// have no consumer, which the commands and the RDB format of Redis 7.0 cannot express.
     public boolean holdsReleased() {
         return storedName().length() == RELEASED.length && Arrays.equals(name(), RELEASED);
     }

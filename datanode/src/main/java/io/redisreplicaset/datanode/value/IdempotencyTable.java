@@ -111,8 +111,8 @@ public final class IdempotencyTable extends IdempotencyReader {
         return isEmpty;
     }
 
-    /// Performs one defragmentation step. The cursor has the number of a tree in its high half, and the position in
-    /// that tree in its low half.
+    /// Performs one defragmentation step. The cursor has the number of a tree in its high half, and the position
+    /// in that tree in its low half.
     ///
     /// @param from 0, then the result of the previous call
     /// @return the cursor for the next step, or 0 when done

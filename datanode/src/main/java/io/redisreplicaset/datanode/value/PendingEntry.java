@@ -34,7 +34,8 @@ public final class PendingEntry {
         return data.getLong(data.at(record) + DELIVERIES);
     }
 
-    /// The delivery count after one more delivery. It stays at the maximum, with which XNACK marks a fatal failure.
+    /// The delivery count after one more delivery. It stays at the maximum, with which XNACK marks a fatal
+    /// failure.
     public long nextDeliveries() {
         return deliveries() == Long.MAX_VALUE ? Long.MAX_VALUE : deliveries() + 1;
     }

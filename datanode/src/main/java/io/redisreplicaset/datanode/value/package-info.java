@@ -15,7 +15,7 @@
 /// | [StreamId], [StreamEntries], [StreamTrim] | an entry id; entry iteration; trimming rules |
 /// | [ConsumerGroup] | a consumer group and its pending entries list (PEL) |
 /// | [StreamReader], [GroupReader], [ConsumerReader], [PendingEntry], [StreamNode] | read-only views of streams |
-/// | [IdempotencyTable], [IdempotencyReader] | the IDs with which a stream detects repeated messages; their view |
+/// | [IdempotencyTable], [IdempotencyReader] | a stream's idempotent IDs; their read-only view |
 /// | [IdempotentId], [IdempotencyHeader] | one such ID; the limits and counters |
 /// | [StreamRestorer] | restores a stream from an RDB |
 /// | `StreamNodeTree`, `StreamNodeValidator`, `GroupCompaction` | stream nodes; validation; group defragmentation |

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A stream's limits and counters for `XADD … IDMP`, and at most one of its IDs.
 ///
-/// Redis 7.0 has no such state, so a record travels where that release ignores it: in an aux field after the stream's
-/// value, and in extra arguments of `REPLCONF GETACK`. All numbers are big-endian:
+/// Redis 7.0 has no such state, so a record travels where that release ignores it: in an aux field after the
+/// stream's value, and in extra arguments of `REPLCONF GETACK`. All numbers are big-endian:
 ///
 /// ```
 ///     long duration, maximum size, added, duplicates | [ entry id | int producer length | producer | message ]
@@ -97,7 +97,8 @@ public record IdempotencyRecord(
         AuxRecord.write(out, NAME, encode());
     }
 
-    /// The form for the replication stream and the AOF. REPLCONF takes its arguments in pairs, hence the word KEY.
+    /// The form for the replication stream and the AOF. REPLCONF takes its arguments in pairs, hence the word
+    /// KEY.
     public byte[][] toCommand(byte[] key) {
         return new byte[][] {
             Ascii.bytes("REPLCONF"),

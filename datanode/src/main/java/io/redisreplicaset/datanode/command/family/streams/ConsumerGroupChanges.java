@@ -26,8 +26,8 @@ final class ConsumerGroupChanges {
     /// are counted separately.
     private static final int XCLAIM_BYTES = 256;
 
-    /// A released entry's delivery time is set back by about 31 years. It then sorts before all delivered entries, in
-    /// the order of release, and is idle even on a replica that lacks XNACK.
+    /// A released entry's delivery time is set back by about 31 years. It then sorts before all delivered
+    /// entries, in the order of release, and is idle even on a replica that lacks XNACK.
     private static final long RELEASED_AGE_MILLIS = 1_000_000_000_000L;
 
     private static final byte[] XCLAIM = Ascii.bytes("XCLAIM");
@@ -109,7 +109,8 @@ final class ConsumerGroupChanges {
         group.active(consumer, in.nowMillis());
     }
 
-    /// Releases an entry for XNACK. A command from a Redis master is not rewritten: replicas receive it as it came.
+    /// Releases an entry for XNACK. A command from a Redis master is not rewritten: replicas receive it as it
+    /// came.
     void release(StreamId id, long deliveries) {
         PendingEntry entry = group.release(id, Math.max(0, in.nowMillis() - RELEASED_AGE_MILLIS), deliveries);
         if (in.client().isUpstream()) {

@@ -57,15 +57,16 @@ final class IdempotencyCommands {
                 0);
     }
 
-    /// The entry that a message became earlier, or null. It is always null for a replicated command: the master has
-    /// already decided, with its own clock and settings.
+    /// The entry that a message became earlier, or null. It is always null for a replicated command: the master
+    /// has already decided, with its own clock and settings.
     static @Nullable StreamId earlierEntry(
             Invocation in, @Nullable StreamValue stream, byte[] producer, byte[] message) {
         IdempotencyTable table = stream == null || in.client().isUpstream() ? null : stream.idempotency();
         return table == null ? null : table.entryOf(producer, message, in.nowMillis());
     }
 
-    /// Counts a repeated message. This is replicated like any write, so the reply waits until the first is committed.
+    /// Counts a repeated message. This is replicated like any write, so the reply waits until the first is
+    /// committed.
     static void countDuplicate(Invocation in) {
         StreamValue stream = existing(in);
         change(in, stream, new IdempotencyRecord(header(in, stream).plusDuplicate(), null));

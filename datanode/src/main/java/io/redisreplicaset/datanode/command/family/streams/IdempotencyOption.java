@@ -52,8 +52,8 @@ record IdempotencyOption(int at, boolean isAutomatic) {
         return isAutomatic ? contentHash(in.request(), fieldsAt) : in.bytes(at + 2);
     }
 
-    /// Hashes the fields and values, regardless of their order. The result must equal that of Redis 8.8, so that the
-    /// IDs in its snapshots still match after a migration.
+    /// Hashes the fields and values, regardless of their order. The result must equal that of Redis 8.8, so that
+    /// the IDs in its snapshots still match after a migration.
     private static byte[] contentHash(Request request, int fieldsAt) {
         Xxh128 sum = new Xxh128(0, 0);
         Xxh128 xor = sum;

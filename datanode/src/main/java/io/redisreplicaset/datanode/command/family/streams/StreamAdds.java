@@ -100,7 +100,12 @@ final class StreamAdds {
     }
 
     /// @param record the entry's idempotent ID, if it has one
-private static void append(Invocation in, TrimOptions options, @Nullable StreamValue present, StreamId id, @Nullable IdempotencyRecord record) {
+    private static void append(
+            Invocation in,
+            TrimOptions options,
+            @Nullable StreamValue present,
+            StreamId id,
+            @Nullable IdempotencyRecord record) {
         int[] fieldRanges = fieldRanges(in, options.idAt() + 1);
         StreamValue stream = present;
         if (stream == null) {
@@ -112,14 +117,14 @@ private static void append(Invocation in, TrimOptions options, @Nullable StreamV
         in.event(KeyspaceEvents.STREAM, "xadd", 1);
         in.changed();
         byte[] name = Ids.bytes(id);
-trimAndPropagate(in, options, stream, name);
-if (record != null) {
-IdempotencyChanges.commit(in, stream, record);
-}
-in.reply().bulk(name);
-}
+        trimAndPropagate(in, options, stream, name);
+        if (record != null) {
+            IdempotencyChanges.commit(in, stream, record);
+        }
+        in.reply().bulk(name);
+    }
 
-private static void trimAndPropagate(Invocation in, TrimOptions options, StreamValue stream, byte[] name) {
+    private static void trimAndPropagate(Invocation in, TrimOptions options, StreamValue stream, byte[] name) {
         StreamTrim trim = options.trim();
         if (trim != null && options.policy() != ReferencePolicy.KEEPREF) {
             in.propagateInstead(options.toPlainAdd(name));
