@@ -129,7 +129,7 @@ final class NodeLink implements AutoCloseable {
         Instant arrived = clock.instant();
         commandLock.lock();
         try {
-            if (schedule.isQuiet(status) && arrived.isAfter(status.at())) {
+            if (schedule.awaitsPush(status, arrived)) {
                 readPush(reply, arrived)
                         .filter(pushed -> schedule.confirms(status, pushed))
                         .ifPresentOrElse(this::storeStatus, () -> send(NodeCommand.STATUS));

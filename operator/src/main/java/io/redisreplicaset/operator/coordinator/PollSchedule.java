@@ -31,7 +31,10 @@ final class PollSchedule {
 
     private static final Duration MAX_INTERVAL_WHILE_UNKNOWN = Duration.ofMillis(500);
 
-    private final Duration interval;
+    /// A push that is read this soon after a poll may be older than the poll's reply.
+private static final Duration PUSH_AFTER_POLL = Duration.ofMillis(100);
+
+private final Duration interval;
     private Instant lastChange;
     private Instant lastPoll;
 
@@ -60,8 +63,11 @@ final class PollSchedule {
                 status.known().isPresent() ? interval : Collections.min(List.of(interval, MAX_INTERVAL_WHILE_UNKNOWN)));
     }
 
+    /// Whether a push that has just arrived is worth reading.
+    boolean awaitsPush(Observation<NodeStatus> cached, Instant now) { return isQuiet(cached) && now.isAfter(lastPoll.plus(PUSH_AFTER_POLL)); }
+
     /// Whether the node is healthy and has not changed lately, so that its pushes replace the polls.
-    boolean isQuiet(Observation<NodeStatus> status) {
+    private boolean isQuiet(Observation<NodeStatus> status) {
         return interval.compareTo(MIN_INTERVAL_FOR_PUSHES) >= 0
                 && status.since(lastChange.plus(QUIET_AFTER))
                         .filter(this::isHealthy)

@@ -59,9 +59,9 @@ final class PausingState {
             actions.add(new Action.Pause(name, 0));
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
         }
-        if (master.isEmpty()) {
-            // The master's status is overdue. Poll again instead of aborting the switchover, because the master may
-            // already have paused writes.
+        if (master.isEmpty() || !hasReportedSinceStart(name)) {
+            // The master's status is too old to judge the lag. Poll instead of aborting the switchover, because the
+            // master may already have paused writes.
             return open.waitingShortly(List.of(new Action.PollStatus(name)), "waiting for " + name + " to answer");
         }
         if (isOccupied) {
@@ -97,6 +97,8 @@ final class PausingState {
         Instant end = begin.plus(Deadlines.SWITCHOVER);
         return end.isBefore(latest) ? end : latest;
     }
+
+private boolean hasReportedSinceStart(String name) { return view.observed().node(name).flatMap(node -> node.status().since(attempt.startedAt())).isPresent(); }
 
     /// Whether the master's Service already points to the future master. That happens only once this replica has
     /// nearly caught up. The switchover's timeout counts from that moment, even if the replica falls behind again.

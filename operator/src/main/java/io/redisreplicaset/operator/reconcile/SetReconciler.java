@@ -77,6 +77,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// requests would delay the failovers of running sets.
     private static final int MAX_CONCURRENT_CREATIONS = 8;
 
+private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
+
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
@@ -87,7 +89,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private final String coordinator;
     private final BooleanSupplier leads;
     private final WatchedSets sets = new WatchedSets();
-    private final Semaphore creations = new Semaphore(MAX_CONCURRENT_CREATIONS, true);
+    private final Semaphore creations = new Semaphore(MAX_CONCURRENT_CREATIONS);
     private volatile @Nullable Parts parts;
 
     /// The components that can be created only once the Operator SDK has supplied the event source context.
@@ -175,22 +177,20 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             sets.forget(ResourceID.fromResource(cached));
             return UpdateControl.noUpdate();
         }
-        if (hasStarted(cached)) {
-            return reconcileExisting(cached);
-        }
-        creations.acquire();
+        Parts here = Objects.requireNonNull(parts, "prepareEventSources must run before reconcile");
+ if (hasStarted(cached) || !here.cluster().pods().labelled(cached).isEmpty()) { return reconcileAndMeasure(cached, here); }
+ if (!creations.tryAcquire()) { return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(CREATION_RETRY.toMillis()); }
         try {
-            return reconcileExisting(cached);
+            return reconcileAndMeasure(cached, here);
         } finally {
             creations.release();
         }
     }
 
-    private UpdateControl<RedisReplicaSet> reconcileExisting(RedisReplicaSet cached) throws InterruptedException {
+    private UpdateControl<RedisReplicaSet> reconcileAndMeasure(RedisReplicaSet cached, Parts here) throws InterruptedException {
         Instant begin = steadyClock.instant();
         String outcome = "failed";
         try {
-            Parts here = Objects.requireNonNull(parts, "prepareEventSources must run before reconcile");
             WatchedSet watched = sets.of(cached, fresh -> watch(fresh, here));
             RedisReplicaSet set =
                     here.recovery().withIdentity(cached, watched.runtime().wanted());

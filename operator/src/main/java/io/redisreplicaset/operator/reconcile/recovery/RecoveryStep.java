@@ -17,8 +17,8 @@ public sealed interface RecoveryStep {
     /// The set's annotations were changed, and it must be read again before a pod is created.
     record Reread() implements RecoveryStep {}
 
-    /// Stop the reconcile, because it is not yet clear which existing data the replica set should start with. No
-    /// pod is created, and no command is sent to a data node.
+    /// Stop the reconcile, because it is not yet clear whether existing pods or PVCs hold the data to start with.
+    /// No pod is created, and no command is sent to a data node.
     sealed interface Hold extends RecoveryStep {
         String why();
 
