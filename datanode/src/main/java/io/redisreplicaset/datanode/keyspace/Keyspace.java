@@ -56,7 +56,7 @@ public final class Keyspace {
         return parts.memory();
     }
 
-    /// Returns what is needed to build a value before it is stored under a key: the memory, the hash function and
+    /// Returns what is needed to build a value before it is stored under a key: the allocator, the hash function and
     /// the encoding limits.
     public ValueParts values() {
         return parts.values();

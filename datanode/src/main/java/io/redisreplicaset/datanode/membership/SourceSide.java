@@ -51,8 +51,8 @@ public final class SourceSide {
 
     /// Whether this master may connect to the external server that it imports from.
     ///
-    /// Its own replicas must connect first, because they cannot sync while it loads the external RDB. They would
-    /// report it as dead, causing repeated failovers.
+    /// This master's replicas must connect first, because they cannot do so while the external RDB loads. Otherwise
+    /// they would report this master to the operator as unreachable, causing repeated failovers.
     public boolean mayLink() {
         boolean isFollowed = node.mastership.committedEpoch() == node.epoch()
                 || node.history.voters().size() <= 2;

@@ -178,7 +178,7 @@ public final class Request {
         return null;
     }
 
-    /// An argument that is off the heap; null if it is in the buffer.
+    /// Returns a large argument that has its own off-heap memory; null for one in the query buffer.
     public @Nullable SharedBytes offHeap(int index) {
         OffHeapArgument argument = findOffHeap(index);
         return argument == null ? null : argument.bytes();

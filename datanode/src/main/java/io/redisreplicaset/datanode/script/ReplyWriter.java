@@ -87,8 +87,8 @@ final class ReplyWriter {
         }
     }
 
-    /// Counts a long status or error reply against the script's memory limit. Short ones are not counted, so that a
-    /// script that finishes near its limit can still reply.
+    /// Counts the text of a status or error reply against the script's memory limit. A short text is exempt, so
+    /// that a script that finishes near its limit can still reply.
     private LuaString metered(LuaString line) {
         if (line.length() > LuaString.EXCERPT_BYTES) {
             meter.charge((long) COPIES_PER_LINE * line.length());

@@ -22,8 +22,8 @@ record Extents(int itemBytes, int firstShift) {
         return (Integer.SIZE - firstShift) * Integer.BYTES;
     }
 
-    /// Adds the first chunk's length to an array index. The array's chunks double in size, so the sum's highest bit
-    /// identifies the item's chunk, and the other bits are its index there.
+    /// Returns a number that locates an item: its highest bit identifies the chunk, and the other bits are the index
+    /// in that chunk. This works because the chunks' lengths are successive powers of two.
     private int number(int item) {
         return item + (1 << firstShift);
     }

@@ -60,7 +60,7 @@ public record StreamTrim(long max, StreamId min, boolean isApproximate, long lim
             if (limit > 0 && stream.length() - length + node.liveCount() > limit) {
                 return;
             }
-            // As in Redis, the trim ends in the first node that a plain trim would not remove entirely.
+            // As in Redis, go on to the next stream node only if all of this one is beyond MAXLEN or MINID.
             continues = takesAll(node, length);
             for (long left = node.liveCount(); left > 0 && entries.next(); left--) {
                 Verdict verdict = keeps(entries.id(), length) ? Verdict.STOP : judge.apply(entries.id());

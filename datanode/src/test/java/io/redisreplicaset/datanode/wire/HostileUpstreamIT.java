@@ -247,7 +247,7 @@ final class HostileUpstreamIT {
     @Test
     void a_command_that_this_node_does_not_know() throws IOException {
         breaksOff(
-                "== CRITICAL == This replica is sending an error to its master: 'ERR unknown command 'NONSENSE'",
+                "== CRITICAL == This replica is sending an error to its master: 'ERR unknown command 'NONSENSE''",
                 SET + "*1\r\n$8\r\nNONSENSE\r\n");
     }
 

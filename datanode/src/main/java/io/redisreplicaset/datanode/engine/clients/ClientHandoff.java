@@ -60,7 +60,7 @@ public final class ClientHandoff {
                 // Do not move a client whose replies still wait for replica acks. This node is no longer master, so it
                 // cannot confirm those writes.
                 .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
-                // Move idle clients last, because the new master takes over only a few connections at a time.
+                // Connections move to the new master a few at a time, so active clients go before idle ones.
                 .sorted(Comparator.comparing(ClientHandoff::isIdle))
                 .toList();
         int handedOff = 0;

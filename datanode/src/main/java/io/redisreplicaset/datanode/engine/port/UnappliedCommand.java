@@ -65,10 +65,11 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
         return error.startsWith("OOM");
     }
 
+public String errorWithoutArguments() { int end = error.indexOf(ARGUMENTS); return end < 0 ? error : error.substring(0, end); }
+
     /// Describes the failure as a phrase that follows "this node".
     public String describe() {
-        int end = error.indexOf(ARGUMENTS);
-        String reason = end < 0 ? error : error.substring(0, end);
+        String reason = errorWithoutArguments();
         return "could not apply '" + name + "' of its master: "
                 + (reason.startsWith("ERR ") ? reason.substring("ERR ".length()) : reason);
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 /// election term.
 public final class SnapshotAux {
     private static final String RELEASE = "redis-ver";
+    private static final String VALKEY_RELEASE = "valkey-ver";
     private static final String BITS = "redis-bits";
     private static final String CREATED = "ctime";
     private static final String MEMORY = "used-mem";

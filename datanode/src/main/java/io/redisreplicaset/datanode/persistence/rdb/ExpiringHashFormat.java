@@ -175,7 +175,8 @@ final class ExpiringHashFormat {
                 hasField = true;
                 return Token.STRING;
             }
-            emitExpiry(in.number() == -1 ? HashValue.NO_TTL : in.number(), sink, in);
+            // Valkey allows later times than Redis, whose limit lies in the year 10889.
+emitExpiry(in.number() == -1 ? HashValue.NO_TTL : Math.min(in.number(), LATEST), sink, in);
             return nextField();
         }
 

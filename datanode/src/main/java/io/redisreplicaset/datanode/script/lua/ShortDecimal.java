@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Fast conversion of numbers such as `42` or `-19.95`, which have no exponent and at most 15 digits.
 ///
-/// Their digits form an integer that a double holds exactly, as it does the power of ten that scales them. So a
-/// single division gives the correctly rounded value, and no two such numbers have the same value.
+/// For `-19.95`, a double holds both -1995 and 100 exactly, so one division gives the correctly rounded result.
+/// With 15 digits or fewer, different numbers never round to the same double.
 public final class ShortDecimal {
     private static final int MAX_DIGITS = 15;
     private static final double[] POWERS_OF_TEN = {

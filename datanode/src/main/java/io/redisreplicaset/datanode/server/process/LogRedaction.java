@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /// Applies `hide-user-data-from-log`. It works on finished lines, because user data reaches the log inside error
 /// replies and exception messages, which clients must still get in full.
 final class LogRedaction {
-    /// User data may contain any delimiter, so each alternative extends to the last possible end.
+    /// Matches the user data in a log line. The match is greedy, because the data may contain any delimiter.
     private static final Pattern USER_DATA = Pattern.compile(
             String.join(
                     "|",

@@ -40,7 +40,8 @@ public final class IdempotencyChanges {
         if (stream == null) {
             throw ErrorReply.noSuchKey();
         }
-        reserve(in, record);
+        // The dispatcher does this only for write commands, which REPLCONF is not.
+ if (!in.node().keyspace().prepare(record.size(), 1)) { throw ErrorReply.memoryRefused(); } reserve(in, record);
         apply(in, stream, record);
     }
 
