@@ -6,6 +6,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
 
 /// Fire-and-forget channel operations. A failed write raises an exception in the pipeline, which closes the channel, so
 /// callers need not check futures.
@@ -37,7 +39,20 @@ public final class ChannelActions {
     }
 
     public static void closeAfterWrites(ChannelHandlerContext ctx) {
-        ChannelFuture _ = ctx.writeAndFlush(ctx.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+        ChannelFuture _ = ctx.writeAndFlush(ctx.alloc().buffer(0)).addListener(_ -> endOutputAndClose(ctx.channel()));
+    }
+
+    /// Sends a FIN before closing. If a request has just arrived, for example after the reply to QUIT, a plain
+    /// close would send only a TCP reset, and the peer would see ECONNRESET instead of the end of the stream.
+    /// TLS marks the end with its `close_notify`, for which the output must stay open.
+    private static void endOutputAndClose(Channel channel) {
+        if (channel instanceof DuplexChannel socket
+                && socket.isActive()
+                && socket.pipeline().get(SslHandler.class) == null) {
+            ChannelFuture _ = socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE);
+        } else {
+            close(channel);
+        }
     }
 
     public static void close(Channel channel) {
