@@ -56,6 +56,13 @@ public final class DumpPayload {
         sink.take(out.buffer(), 0, out.size());
     }
 
+    /// The size of a value in RDB format, without the type byte. This takes as long as DUMP, but keeps no output.
+    public static long valueBytes(StoredKey key, boolean compressesStrings) {
+        long[] payloadBytes = {0};
+        write(key, compressesStrings, (_, _, count) -> payloadBytes[0] += count);
+        return payloadBytes[0] - Byte.BYTES - FOOTER_BYTES;
+    }
+
     private static void drain(RdbOutput out, Crc64 checksum, Sink sink) {
         checksum.update(out.buffer(), 0, out.size());
         sink.take(out.buffer(), 0, out.size());

@@ -20,6 +20,7 @@ import io.redisreplicaset.datanode.config.ValueType;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,9 +32,6 @@ import java.util.List;
 /// because a supervisor starts this process.
 final class DebugCommands {
     private static final int MAX_SLEEP_SECONDS = 600;
-
-    /// The number of elements sampled to estimate the size of a large value.
-    private static final int SAMPLES = 5;
 
     private static final byte[] SET = Ascii.bytes("SET");
 
@@ -179,9 +177,7 @@ final class DebugCommands {
         if (key == null) {
             throw ErrorReply.noSuchKey();
         }
-        long length = key.isCollection()
-                ? in.database().memoryOf(key, SAMPLES)
-                : key.string().length();
+        long length = DumpPayload.valueBytes(key, in.node().settings().isOn(Directives.RDB_COMPRESSION));
         in.reply()
                 .simple("Value at:0x" + Integer.toHexString(key.record()) + " refcount:1 encoding:"
                         + key.encoding().text() + " serializedlength:" + length + " lru:" + key.accessClock()

@@ -66,4 +66,22 @@ final class DebugCommandsTest {
         EngineUnderTest again = new EngineUnderTest(lines.toArray(String[]::new));
         assertThat(again.client().send("CONFIG GET *")).isEqualTo(client.send("CONFIG GET *"));
     }
+
+    @Test
+    void serializedlength_is_the_size_of_the_value_in_a_snapshot() {
+        client.sendPipeline("SET text bar", "SET number 12345", "SET long " + "a".repeat(1000));
+
+        assertThat(client.send("DEBUG OBJECT text")).contains(" serializedlength:4 ");
+        assertThat(client.send("DEBUG OBJECT number")).contains(" serializedlength:3 ");
+        assertThat(client.send("DEBUG OBJECT long")).containsPattern(" serializedlength:\\d\\d ");
+        client.send("CONFIG SET rdbcompression no");
+        assertThat(client.send("DEBUG OBJECT long")).contains(" serializedlength:1002 ");
+    }
+
+    @Test
+    void serializedlength_covers_all_elements_of_a_collection() {
+        client.send("SADD set one three");
+
+        assertThat(client.send("DEBUG OBJECT set")).contains(" serializedlength:11 ");
+    }
 }
