@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.Transaction;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
 import io.redisreplicaset.datanode.engine.propagation.HeldAnnouncements;
 import io.redisreplicaset.datanode.engine.propagation.Mastership;
@@ -177,7 +178,7 @@ final class SerializedSession {
             case "reply" -> client.replyMode(replyMode(line.text(1)));
             case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
             case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
-            case "import-source" -> client.importSource(number(line, 0, 1) == 1);
+            case "import-source" -> importSource(number(line, 0, 1) == 1);
             case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
             case "watches" -> watch(number(line, 0, 1) == 1);
             case "channel" -> node.pubSub().subscribe(client, channel(line, false));
@@ -215,6 +216,14 @@ final class SerializedSession {
                 .filter(mode -> word(mode).equals(word))
                 .findFirst()
                 .orElseThrow(() -> new ErrorReply("ERR reply: expected on, off, skip-next or skipping, got " + word));
+    }
+
+    /// Refuses an importer unless `import-mode` is on, because the keys that it writes would expire unnoticed.
+    private void importSource(boolean isOn) {
+        if (isOn && !node.settings().isOn(Directives.IMPORT_MODE)) {
+            throw new ErrorReply("ERR the client is an import source, but import-mode is off on the new master");
+        }
+        client.importSource(isOn);
     }
 
     /// Makes the next EXEC fail if the client used WATCH on the old master, because the keys may have changed

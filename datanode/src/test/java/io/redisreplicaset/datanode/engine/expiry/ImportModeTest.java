@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.text.Ascii;
 import org.junit.jupiter.api.Test;
 
 /// Tests `import-mode` and CLIENT IMPORT-SOURCE, which come from Valkey.
@@ -47,5 +48,18 @@ final class ImportModeTest {
 
         assertThat(importer.send("SET b 1")).startsWith("-OOM");
         assertThat(importer.send("DBSIZE")).isEqualTo(":1");
+    }
+
+    @Test
+    void an_importer_is_carried_only_to_a_master_in_import_mode() {
+        byte[] state = Ascii.bytes("*2\r\n$13\r\nimport-source\r\n$1\r\n1\r\n");
+
+        node.engine.receive(importer.client(), state);
+        assertThat(importer.sendPipeline("SET a 1 PXAT 1", "INCR a")).isEqualTo("+OK\n:2");
+
+        importer.send("CONFIG SET import-mode no");
+        node.engine.receive(other.client(), state);
+        assertThat(other.received()).startsWith("-READONLY").contains("import-mode is off");
+        assertThat(other.isDisconnected()).isTrue();
     }
 }
