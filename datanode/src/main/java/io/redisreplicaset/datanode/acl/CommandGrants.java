@@ -3,11 +3,13 @@ package io.redisreplicaset.datanode.acl;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The commands that an ACL selector allows.
 final class CommandGrants {
@@ -120,5 +122,16 @@ final class CommandGrants {
                 new StringBuilder(granted.get(known.futureCommands().number()) ? "+@all" : "-@all");
         rules.forEach((name, isAllowed) -> text.append(isAllowed ? " +" : " -").append(name));
         return text.toString();
+    }
+
+    /// Identifies the allowed commands and first arguments, whichever rules led to them.
+    String fingerprint() {
+        Set<String> arguments = new TreeSet<>();
+        firstArguments.forEach((number, words) -> {
+            if (!granted.get(number)) {
+                words.forEach(word -> arguments.add(number + "|" + Ascii.lowerCase(word)));
+            }
+        });
+        return HexFormat.of().formatHex(granted.toByteArray()) + arguments;
     }
 }

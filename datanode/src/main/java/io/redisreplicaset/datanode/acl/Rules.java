@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -275,5 +276,13 @@ public final class Rules {
                 .skip(1)
                 .forEach(selector -> text.append(" (").append(selector.rules()).append(')'));
         return text.toString();
+    }
+
+    /// Identifies the flags, passwords and permissions. Unlike [#text], it is the same for `+get +set` and
+    /// `+set +get`. It contains command numbers, so it is comparable only within one process.
+    public String fingerprint() {
+        List<String> permissions =
+                selectors.stream().map(Selector::fingerprint).sorted().toList();
+        return flags() + " " + new TreeSet<>(passwords) + " " + permissions;
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.acl;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.QuotedWords;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -259,5 +260,12 @@ public final class Selector {
                 + (allowsAllChannels ? "" : "resetchannels ")
                 + (ofChannels.isEmpty() ? "" : ofChannels + " ")
                 + commandRules();
+    }
+
+    /// This selector's part of [Rules#fingerprint].
+    String fingerprint() {
+        String[] patterns = (keyRules() + " " + channelRules()).split(" ", -1);
+        Arrays.sort(patterns);
+        return commands.fingerprint() + Arrays.toString(patterns);
     }
 }

@@ -24,10 +24,9 @@ public final class RuntimeChanges {
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
 
-    /// Returns an ACL user's rules as its ACL LIST line; empty if the user does not exist. [#userChanged] compares
-    /// these lines to detect a change.
+    /// Returns the value that [#userChanged] compares to detect a change; empty if the user does not exist.
     public static String valueOf(@Nullable User user) {
-        return user == null ? "" : user.line();
+        return user == null ? "" : user.rules().fingerprint();
     }
 
     public void settingChanged(String name, String before, String after) {
