@@ -71,7 +71,7 @@ public final class SnapshotAux {
 
     /// The server version that wrote the RDB; `unknown` if the field is absent.
     private String release() {
-        return values.getOrDefault(RELEASE, "unknown");
+        return values.getOrDefault(RELEASE, values.getOrDefault(VALKEY_RELEASE, "unknown"));
     }
 
     /// The RDB's creation time in Unix seconds; -1 if the field is absent.
