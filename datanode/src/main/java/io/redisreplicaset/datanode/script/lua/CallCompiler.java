@@ -120,7 +120,7 @@ final class CallCompiler {
         int arguments = prepare(value, last, call, function, target);
         boolean isOpen = openValues(call.arguments());
         int count = arguments + call.arguments().size() - (isOpen ? 1 : 0);
-        int at = out.emit(call.line(), isOpen ? Op.TAIL_CALL_OPEN : Op.TAIL_CALL, target, count, 0);
+        int at = out.emit(call.line(), isOpen ? Op.TAIL_CALL_OPEN : Op.TAIL_CALL, target, count, Op.OPEN);
         out.name(at, 0, called(value, last, call));
         out.free(target);
     }

@@ -126,11 +126,16 @@ final class Emitter {
     }
 
     Prototype finish(int[] captures, int parameters, boolean isVararg) {
+        double[] numbers = new double[constants.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = LuaNumber.unbox(constants.get(i));
+        }
         return new Prototype(
                 chunk,
                 Arrays.copyOf(code, length),
                 Arrays.copyOf(lines, length / Prototype.STRIDE),
                 constants.toArray(LuaValue[]::new),
+                numbers,
                 List.copyOf(functions),
                 captures,
                 parameters,

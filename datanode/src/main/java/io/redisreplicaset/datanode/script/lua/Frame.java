@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.script.lua;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A frame on the Lua call stack.
@@ -8,7 +7,7 @@ abstract sealed class Frame {
     static final LuaValue[] NO_VALUES = {};
 
     /// The caller's frame, or null for a coroutine's first frame.
-    final @Nullable Frame below;
+    @Nullable Frame below;
 
     /// The number of frames below this one.
     final int depth;
@@ -39,15 +38,24 @@ abstract sealed class Frame {
     }
 
     /// The frame of a Lua function.
+    ///
+    /// Each register has a slot in two arrays, so that arithmetic allocates nothing:
+    ///
+    /// | the register holds | `numbers` | `boxed` |
+    /// |---|---|---|
+    /// | a number | the number | its [LuaNumber], or null until one is needed |
+    /// | any other value | NaN | the value |
     static final class Running extends Frame {
-        final Closure closure;
-        final Prototype prototype;
-        final int[] code;
-        final LuaValue[] constants;
-        final LuaValue[] registers;
+        private static final Upvalue[] NO_UPVALUES = {};
+
+        final double[] numbers;
+        private final @Nullable LuaValue[] boxed;
+
+        Prototype prototype;
+        Upvalue[] upvalues = NO_UPVALUES;
 
         /// The varargs: the arguments after the named parameters.
-        final LuaValue[] varargs;
+        LuaValue[] varargs = NO_VALUES;
 
         /// The program counter: the address of the current instruction.
         int at;
@@ -58,31 +66,115 @@ abstract sealed class Frame {
 
         private @Nullable Upvalue captured;
 
-        /// The function's arguments are the `count` values of `source` that start at `from`.
-        Running(@Nullable Frame below, Closure closure, LuaValue[] source, int from, int count) {
+        Running(@Nullable Frame below, Prototype prototype) {
             super(below);
-            this.closure = closure;
-            this.prototype = closure.prototype;
-            this.code = prototype.code();
-            this.constants = prototype.constants();
-            this.registers = new LuaValue[prototype.registers()];
-            int named = Math.min(prototype.parameters(), count);
-            store(0, registers.length, source, from, named);
-            boolean hasMore = prototype.isVararg() && count > named;
-            varargs = hasMore ? Arrays.copyOfRange(source, from + named, from + count) : NO_VALUES;
+            this.prototype = prototype;
+            this.numbers = new double[prototype.registers()];
+            this.boxed = new LuaValue[prototype.registers()];
         }
 
-        /// Sets `wanted` registers, starting at `target`, to the given values. Missing values become nil.
-        void store(int target, int wanted, LuaValue[] source, int from, int count) {
-            // There are usually very few values, for which a loop is faster than System.arraycopy.
-            for (int i = 0; i < wanted; i++) {
-                registers[target + i] = i < count ? source[from + i] : LuaNil.NIL;
+        /// Prepares a new or released frame for a call. The caller sets the parameters. The other registers are
+        /// undefined: compiled code writes each before it reads it.
+        void start(@Nullable Frame caller, Closure closure) {
+            below = caller;
+            prototype = closure.prototype;
+            upvalues = closure.upvalues;
+            at = 0;
+        }
+
+        /// Ends the call. The frame drops its values, so that they can be collected while it awaits reuse.
+        void release() {
+            if (captured != null) {
+                closeUpvalues(0);
+            }
+            for (int i = 0; i < boxed.length; i++) {
+                boxed[i] = null;
+            }
+            below = null;
+            upvalues = NO_UPVALUES;
+            varargs = NO_VALUES;
+            open = NO_VALUES;
+        }
+
+        // -------------------------------------------------------------- registers
+
+        /// Returns a register or a constant.
+        LuaValue value(int operand) {
+            if (operand < 0) {
+                return prototype.constants()[~operand];
+            }
+            LuaValue value = boxed[operand];
+            if (value == null) {
+                value = new LuaNumber(numbers[operand]);
+                boxed[operand] = value;
+            }
+            return value;
+        }
+
+        void set(int register, LuaValue value) {
+            numbers[register] = LuaNumber.unbox(value);
+            boxed[register] = value;
+        }
+
+        void set(int register, double number) {
+            numbers[register] = number;
+            // Storing a reference, even null, costs a GC write barrier.
+            if (boxed[register] != null) {
+                boxed[register] = null;
             }
         }
 
-        LuaValue value(int operand) {
-            return operand >= 0 ? registers[operand] : constants[~operand];
+        void move(int register, int operand) {
+            if (operand >= 0) {
+                copy(register, this, operand);
+            } else {
+                set(register, prototype.constants()[~operand]);
+            }
         }
+
+        /// Sets the variable of a numeric `for` to `value` and returns true, unless the value is past the limit.
+        ///
+        /// @param loop the first of the loop's registers: counter, limit, step and variable
+        boolean enterIteration(int loop, double value) {
+            double limit = numbers[loop + 1];
+            if (numbers[loop + 2] > 0 ? value <= limit : limit <= value) {
+                set(loop, value);
+                set(loop + 3, value);
+                return true;
+            }
+            return false;
+        }
+
+        /// Copies register `from` of `source` without boxing it.
+        private void copy(int register, Running source, int from) {
+            numbers[register] = source.numbers[from];
+            boxed[register] = source.boxed[from];
+        }
+
+        /// Sets `wanted` registers, starting at `target`, to the given values. Missing values become nil.
+        void store(int target, int wanted, LuaValue[] values) {
+            for (int i = 0; i < wanted; i++) {
+                set(target + i, i < values.length ? values[i] : LuaNil.NIL);
+            }
+        }
+
+        /// Like the other `store`, with the `count` registers of `source` that start at `from` as the values.
+        void store(int target, int wanted, Running source, int from, int count) {
+            // One value is the common case, and setting up the loop would cost more than the copy.
+            if (wanted == 1 && count > 0) {
+                copy(target, source, from);
+                return;
+            }
+            for (int i = 0; i < wanted; i++) {
+                if (i < count) {
+                    copy(target + i, source, from + i);
+                } else {
+                    set(target + i, LuaNil.NIL);
+                }
+            }
+        }
+
+        // -------------------------------------------------------------- upvalues and calls
 
         int line() {
             return prototype.line(at);
@@ -96,7 +188,7 @@ abstract sealed class Frame {
                     return some;
                 }
             }
-            Upvalue added = new Upvalue(registers, register, captured);
+            Upvalue added = new Upvalue(this, register, captured);
             captured = added;
             return added;
         }
@@ -121,28 +213,44 @@ abstract sealed class Frame {
 
         /// Stores the results of the current call instruction and advances to the next instruction.
         ///
-        /// @param source holds the `count` results, starting at `from`; must not be modified afterwards
-        void receive(LuaValue[] source, int from, int count) {
-            int op = code[at];
-            int target = code[at + 1] + (op == Op.CALL_ITERATOR ? 3 : 0);
-            int wanted = op == Op.TAIL_CALL || op == Op.TAIL_CALL_OPEN ? Op.OPEN : code[at + 3];
-            at += Prototype.STRIDE;
+        /// @param results must not be modified afterwards
+        void receive(LuaValue[] results) {
+            int[] code = prototype.code();
+            int wanted = code[at + 3];
             if (wanted == Op.OPEN) {
-                open = count == source.length ? source : Arrays.copyOfRange(source, from, from + count);
+                open = results;
             } else {
-                store(target, wanted, source, from, count);
+                store(firstResult(code), wanted, results);
             }
+            at += Prototype.STRIDE;
+        }
+
+        /// Like the other `receive`, with the `count` registers of `callee` that start at `from` as the results.
+        void receive(Running callee, int from, int count) {
+            int[] code = prototype.code();
+            int wanted = code[at + 3];
+            if (wanted == Op.OPEN) {
+                open = callee.values(from, count, false);
+            } else {
+                store(firstResult(code), wanted, callee, from, count);
+            }
+            at += Prototype.STRIDE;
+        }
+
+        private int firstResult(int[] code) {
+            return code[at + 1] + (code[at] == Op.CALL_ITERATOR ? 3 : 0);
         }
 
         /// Returns the values of `count` VM registers, starting at `from`. If `withOpen` is true, they are
         /// followed by all values of the preceding Lua call or `...`.
         LuaValue[] values(int from, int count, boolean withOpen) {
-            if (!withOpen) {
-                return count == 0 ? NO_VALUES : Arrays.copyOfRange(registers, from, from + count);
+            LuaValue[] values = new LuaValue[withOpen ? count + open.length : count];
+            for (int i = 0; i < count; i++) {
+                values[i] = value(from + i);
             }
-            LuaValue[] values = Arrays.copyOf(open, count + open.length);
-            System.arraycopy(open, 0, values, count, open.length);
-            System.arraycopy(registers, from, values, 0, count);
+            if (withOpen) {
+                System.arraycopy(open, 0, values, count, open.length);
+            }
             return values;
         }
     }

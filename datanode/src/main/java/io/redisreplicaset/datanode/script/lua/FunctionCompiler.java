@@ -39,6 +39,8 @@ final class FunctionCompiler {
             declare(table, out.reserve(1));
             if (function.makesArgumentTable()) {
                 out.emit(function.line(), Op.GET_VARARGS_TABLE, table.register, 0, 0);
+            } else {
+                out.emit(function.line(), Op.CLEAR, table.register, 1, 0);
             }
         }
         block(function.body());
@@ -147,6 +149,10 @@ final class FunctionCompiler {
             out.emit(statement.line(), Op.RETURN_OPEN, 0, 0, 0);
             return;
         }
+        if (values.size() == 1 && values.getFirst() instanceof Ast.Local(var variable)) {
+            out.emit(statement.line(), Op.RETURN, variable.register, 1, 0);
+            return;
+        }
         int first = out.free();
         boolean isOpen = expressions.calls().openValues(values);
         int fixed = values.size() - (isOpen ? 1 : 0);
@@ -240,7 +246,7 @@ final class FunctionCompiler {
                 statement.line(),
                 Op.CALL_ITERATOR,
                 control,
-                0,
+                2,
                 statement.variables().size());
         out.target(out.emit(statement.line(), Op.NEXT_ITERATOR, control, 0, 0), start);
         endLoop(loop);

@@ -13,7 +13,7 @@ public final class LuaNumber extends LuaValue {
 
     private final double value;
 
-    /// Arithmetic uses this instead of [#of], because a short-lived allocation costs less than the cache lookup.
+    /// Boxing a register uses this instead of [#of], because a short-lived allocation costs less than the cache lookup.
     LuaNumber(double value) {
         this.value = value;
     }
@@ -26,6 +26,11 @@ public final class LuaNumber extends LuaValue {
             return CACHE[index];
         }
         return new LuaNumber(value);
+    }
+
+    /// Returns NaN if the value is not a number.
+    static double unbox(LuaValue value) {
+        return value instanceof LuaNumber number ? number.value : Double.NaN;
     }
 
     public double value() {

@@ -27,6 +27,9 @@ public final class LuaVm {
     /// nested `coroutine.resume` calls.
     private static final int MAX_NESTED = 198;
 
+    /// Calls up to this depth reuse their frames. A deeper recursion frees its memory as it returns.
+    private static final int REUSED_FRAMES = 32;
+
     private static final int FRAME_BYTES = 96;
     private static final int REFERENCE_BYTES = 4;
 
@@ -41,6 +44,9 @@ public final class LuaVm {
     private @Nullable LuaTable stringMetatable;
     private LuaCoroutine running = LuaCoroutine.first();
     private int nested;
+
+    /// The last frame that the main coroutine used at each depth.
+    private final @Nullable Running[] reusable = new Running[REUSED_FRAMES];
 
     public LuaVm(Meter meter) {
         this.meter = meter;
@@ -105,6 +111,7 @@ public final class LuaVm {
     public void reset() {
         running = LuaCoroutine.first();
         nested = 0;
+        Arrays.fill(reusable, null);
     }
 
     /// The current source line, or 0 if no Lua function is running.
@@ -155,17 +162,12 @@ public final class LuaVm {
 
     // ------------------------------------------------------------------ calls and results
 
-    @Nullable
-    Frame top() {
-        return running.top;
-    }
-
     /// Starts a function call. For a Lua function, this pushes a stack frame. A function written in Java runs
     /// immediately.
     void begin(LuaValue function, LuaValue[] arguments) {
         meter.step();
         switch (function) {
-            case Closure closure -> enter(closure, arguments, 0, arguments.length);
+            case Closure closure -> enter(closure, arguments);
             case NativeFunction known when known.intrinsic == null -> deliver(runNative(known, arguments));
             case NativeFunction known -> {
                 nest();
@@ -185,26 +187,65 @@ public final class LuaVm {
         }
     }
 
-    /// Calls a Lua function with the `count` values of `source` that start at `from`.
-    void enter(Closure closure, LuaValue[] source, int from, int count) {
+    /// Starts a call of a Lua function with the `count` registers of `caller` that start at `from`.
+    ///
+    /// @return the function's frame
+    Running begin(Closure closure, Running caller, int from, int count) {
         meter.step();
-        Frame below = running.top;
+        Running frame = push(caller, closure, count);
+        int named = closure.prototype.parameters();
+        frame.store(0, named, caller, from, count);
+        if (count > named && closure.prototype.isVararg()) {
+            frame.varargs = caller.values(from + named, count - named, false);
+        }
+        return frame;
+    }
+
+    private void enter(Closure closure, LuaValue[] arguments) {
+        Running frame = push(running.top, closure, arguments.length);
+        int named = closure.prototype.parameters();
+        frame.store(0, named, arguments);
+        if (closure.prototype.isVararg() && arguments.length > named) {
+            frame.varargs = Arrays.copyOfRange(arguments, named, arguments.length);
+        }
+    }
+
+    private Running push(@Nullable Frame below, Closure closure, int arguments) {
         if (below != null && below.depth >= MAX_CALLS) {
             throw new LuaError("stack overflow");
         }
-        int references = closure.prototype.registers() + count;
+        int references = closure.prototype.registers() + arguments;
         meter.charge(FRAME_BYTES + (long) references * REFERENCE_BYTES);
-        running.top = new Running(below, closure, source, from, count);
+        Running frame = frameAbove(below, closure.prototype);
+        frame.start(below, closure);
+        running.top = frame;
+        return frame;
     }
 
-    /// Performs a tail call: replaces the running function's frame with the callee's.
-    void replace(Running frame, Closure closure, LuaValue[] arguments) {
-        frame.closeUpvalues(0);
+    private Running frameAbove(@Nullable Frame below, Prototype prototype) {
+        if (below == null || below.depth >= REUSED_FRAMES || !isInMainCoroutine()) {
+            return newFrame(below, prototype);
+        }
+        Running frame = reusable[below.depth];
+        if (frame == null || frame.numbers.length < prototype.registers()) {
+            frame = newFrame(below, prototype);
+            reusable[below.depth] = frame;
+        }
+        return frame;
+    }
+
+    private Running newFrame(@Nullable Frame below, Prototype prototype) {
+        meter.charge((long) prototype.registers() * Double.BYTES);
+        return new Running(below, prototype);
+    }
+
+    /// Removes the running function's frame from the stack.
+    void pop(Running frame) {
         running.top = frame.below;
-        enter(closure, arguments, 0, arguments.length);
+        frame.release();
     }
 
-    private LuaValue[] runNative(NativeFunction function, LuaValue[] arguments) {
+    LuaValue[] runNative(NativeFunction function, LuaValue[] arguments) {
         try {
             meter.charge(RESULT_BYTES);
             return function.body.run(new Call(this, arguments));
@@ -218,20 +259,8 @@ public final class LuaVm {
 
     /// Returns from the running function.
     void finish(Running frame, LuaValue[] results) {
-        frame.closeUpvalues(0);
-        running.top = frame.below;
+        pop(frame);
         deliver(results);
-    }
-
-    /// Returns the `count` registers that start at `from`. A Lua caller gets them without a temporary array.
-    void finish(Running frame, int from, int count) {
-        if (frame.below instanceof Running caller) {
-            frame.closeUpvalues(0);
-            running.top = caller;
-            caller.receive(frame.registers, from, count);
-        } else {
-            finish(frame, frame.values(from, count, false));
-        }
     }
 
     /// Passes results to the calling frame, or to the resumer if the coroutine has finished.
@@ -240,7 +269,7 @@ public final class LuaVm {
         while (true) {
             switch (running.top) {
                 case Running frame -> {
-                    frame.receive(passed, 0, passed.length);
+                    frame.receive(passed);
                     return;
                 }
                 case Guard guard -> {
@@ -276,8 +305,7 @@ public final class LuaVm {
             switch (running.top) {
                 case Running frame -> {
                     error.happenedAt(frame.prototype.chunk(), frame.line());
-                    frame.closeUpvalues(0);
-                    running.top = frame.below;
+                    pop(frame);
                 }
                 case Guard guard -> {
                     running.top = guard.below;

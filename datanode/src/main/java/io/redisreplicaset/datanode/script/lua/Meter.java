@@ -34,13 +34,17 @@ public final class Meter {
     void steps(int count) {
         stepsLeft -= count;
         if (stepsLeft <= 0) {
-            stepsLeft = STEPS;
-            watch.working();
-            // Make the next charge check the real free heap. Lua numbers are allocated without being counted, so they
-            // could otherwise fill the heap unnoticed.
-            allowance = 0;
-            charge(1);
+            poll();
         }
+    }
+
+    private void poll() {
+        stepsLeft = STEPS;
+        watch.working();
+        // Make the next charge check the real free heap. Lua numbers are allocated without being counted, so they
+        // could otherwise fill the heap unnoticed.
+        allowance = 0;
+        charge(1);
     }
 
     /// Counts `bytes` against the script's memory limit, before they are allocated. Freed memory is not subtracted.
@@ -51,11 +55,15 @@ public final class Meter {
         charged += bytes;
         allowance -= bytes;
         if (allowance < 0) {
-            allowance = watch.allowance(bytes) - bytes;
-            if (allowance < 0) {
-                allowance = 0;
-                throw LuaError.outOfMemory();
-            }
+            renewAllowance(bytes);
+        }
+    }
+
+    private void renewAllowance(long bytes) {
+        allowance = watch.allowance(bytes) - bytes;
+        if (allowance < 0) {
+            allowance = 0;
+            throw LuaError.outOfMemory();
         }
     }
 

@@ -95,7 +95,7 @@ final class Op {
     static final int BEGIN_FOR = 43;
     /// Advances a numeric `for`, and jumps to instruction b if another iteration follows.
     static final int NEXT_FOR = 44;
-    /// Calls the iterator in register a, and stores c results starting at register a+3.
+    /// Calls the iterator in register a like `CALL`, but stores the c results starting at register a+3.
     static final int CALL_ITERATOR = 45;
     /// Jumps to instruction b if the iterator's first result is not nil.
     static final int NEXT_ITERATOR = 46;

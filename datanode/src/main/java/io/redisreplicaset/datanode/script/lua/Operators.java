@@ -131,13 +131,6 @@ final class Operators {
     // ------------------------------------------------------------------ arithmetic
 
     LuaValue arithmetic(int op, LuaValue left, LuaValue right) {
-        if (left instanceof LuaNumber one && right instanceof LuaNumber other) {
-            return new LuaNumber(calculate(op, one.value(), other.value()));
-        }
-        return arithmeticOfOtherTypes(op, left, right);
-    }
-
-    private LuaValue arithmeticOfOtherTypes(int op, LuaValue left, LuaValue right) {
         LuaNumber one = number(left);
         LuaNumber other = number(right);
         if (one != null && other != null) {

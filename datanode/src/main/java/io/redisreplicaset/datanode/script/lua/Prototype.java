@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param chunk the script's name with Lua's `@` or `=` prefix, or its source text
 /// @param code four ints per instruction: see [Op]
 /// @param lines the source line of each instruction
+/// @param numbers the constants unboxed, with NaN for those that are not numbers
 /// @param captures for each upvalue, its register in the enclosing function, or the bitwise complement of its upvalue
 ///     index in that function
 /// @param subjects the names of operands for error messages: see [#subject]
@@ -18,6 +19,7 @@ public record Prototype(
         int[] code,
         int[] lines,
         LuaValue[] constants,
+        double[] numbers,
         List<Prototype> functions,
         int[] captures,
         int parameters,

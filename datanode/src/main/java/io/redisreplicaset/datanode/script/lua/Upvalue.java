@@ -1,29 +1,37 @@
 package io.redisreplicaset.datanode.script.lua;
 
+import io.redisreplicaset.datanode.script.lua.Frame.Running;
 import org.jspecify.annotations.Nullable;
 
 /// A variable captured by closures. While open, it refers to a register in the declaring frame. When its block ends, it
 /// is closed and gets its own storage.
 final class Upvalue {
-    private LuaValue[] slots;
-    private int index;
+    /// The declaring frame, or null once closed.
+    private @Nullable Running frame;
+
+    private final int index;
+    private LuaValue closed = LuaNil.NIL;
 
     /// The next open upvalue of the same frame.
     @Nullable
     Upvalue next;
 
-    Upvalue(LuaValue[] slots, int index, @Nullable Upvalue next) {
-        this.slots = slots;
+    Upvalue(Running frame, int index, @Nullable Upvalue next) {
+        this.frame = frame;
         this.index = index;
         this.next = next;
     }
 
     LuaValue get() {
-        return slots[index];
+        return frame == null ? closed : frame.value(index);
     }
 
     void set(LuaValue value) {
-        slots[index] = value;
+        if (frame == null) {
+            closed = value;
+        } else {
+            frame.set(index, value);
+        }
     }
 
     int index() {
@@ -31,7 +39,7 @@ final class Upvalue {
     }
 
     void close() {
-        slots = new LuaValue[] {slots[index]};
-        index = 0;
+        closed = get();
+        frame = null;
     }
 }

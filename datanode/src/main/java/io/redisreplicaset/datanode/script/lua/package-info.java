@@ -19,6 +19,7 @@
 /// | `Emitter`, `Op`, [Prototype] | collects instructions; the opcodes; a compiled function |
 /// | [LuaVm] | runs functions on its own stack, so Lua calls use no JVM stack |
 /// | `Interpreter`, `Frame` | the interpreter loop; a call frame |
+/// | `FastPath` | the inner loop for unboxed arithmetic and calls between Lua functions |
 /// | [Call], `Upvalue` | the arguments of a native call; a variable captured by closures |
 /// | `Operators` | slow paths of operators and indexing: string coercion and metatables |
 /// | [Meter], [LuaError] | work and memory accounting, and the kill hook; an error that a script can catch |

@@ -1,0 +1,137 @@
+package io.redisreplicaset.datanode.script.lua;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import io.redisreplicaset.datanode.script.library.StandardLibraries;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests that unboxed registers and reused frames save allocations, and that scripts cannot observe them.
+final class LuaVmTest {
+    private final CountingWatch watch = new CountingWatch();
+    private final LuaVm machine = new LuaVm(new Meter(watch));
+
+    LuaVmTest() {
+        StandardLibraries.install(machine);
+    }
+
+    @Test
+    void arithmetic_and_calls_allocate_nothing_per_iteration() {
+        String source = "local function f(x) return x/2 end local s=0 for i=1,1e5 do s=(s+f(i)*3-1)%7 end";
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        run(source);
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        run(source);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(800_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f()", "f(...)", "type(f)"})
+    void a_call_and_a_loop_iteration_count_one_step_each(String call) {
+        run("local function f() end for i=1,4096 do " + call + " end");
+
+        assertThat(watch.polls).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+", "-", "*", "/", "%"})
+    void arithmetic_on_numbers_agrees_with_arithmetic_on_numeric_strings(String operator) {
+        assertAgree("a" + operator + "b", "tostring(a)" + operator + "tostring(b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"==", "~=", "<", "<=", ">", ">="})
+    void a_comparison_as_a_condition_agrees_with_its_value(String operator) {
+        assertAgree("(function() if a" + operator + "b then return true end return false end)()", "a" + operator + "b");
+    }
+
+    private void assertAgree(String fast, String general) {
+        String source = """
+                local numbers, results = {0, -1/(1/0), 1, -2.5, 7, 1e308, 1/0, -1/0, 0/0}, {}
+                for _, a in ipairs(numbers) do
+                  for _, b in ipairs(numbers) do table.insert(results, tostring(EXPRESSION)) end
+                end
+                return unpack(results)
+                """;
+
+        assertThat(run(source.replace("EXPRESSION", fast))).isEqualTo(run(source.replace("EXPRESSION", general)));
+    }
+
+    @Test
+    void a_reused_frame_shows_nothing_of_the_previous_call() {
+        assertThat(run("""
+                local function f(a, b, ...) local c return type(b), type(c), type(arg), select('#', ...) end
+                f(1, 2, 3, 4)
+                local b, c, arg, count, missing = f(1)
+                return b, c, arg, count, type(missing)
+                """)).isEqualTo("nil nil nil 0 nil");
+    }
+
+    @Test
+    void closures_keep_their_variables_after_a_return_an_error_or_a_tail_call() {
+        assertThat(run("""
+                local kept = {}
+                local function f(n)
+                  kept[n] = function() n = n + 1 return n end
+                  n = n * 10
+                  if n == 20 then error() elseif n == 30 then return f(4) end
+                end
+                for i = 1, 3 do pcall(f, i) end
+                return kept[1](), kept[2](), kept[3](), kept[4]()
+                """)).isEqualTo("11 21 31 41");
+    }
+
+    @Test
+    void a_suspended_coroutine_keeps_its_frames() {
+        assertThat(run("""
+                local function sum(n, last) if n == 0 then last(0) return 0 end return n + sum(n - 1, last) end
+                local resume = coroutine.wrap(sum)
+                resume(10, coroutine.yield)
+                return sum(100, type), resume()
+                """)).isEqualTo("5050 55");
+    }
+
+    @Test
+    void a_closure_of_a_killed_script_keeps_its_variables() {
+        watch.kills = true;
+        assertThatThrownBy(() -> run("local n=5 function get() return n end local a,b,c\nfor i=1,1e6 do\nn=n*1 end"))
+                .hasMessage("killed");
+        assertThat(machine.line()).isEqualTo(2);
+        machine.reset();
+
+        assertThat(run("local other=6 return (get())")).isEqualTo("5");
+    }
+
+    /// Returns the script's results, separated by spaces.
+    private String run(String source) {
+        return Arrays.stream(machine.run(Prototype.compile(LuaString.of(source), "@test")))
+                .map(value -> String.valueOf(Call.text(value)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static final class CountingWatch implements Meter.Watch {
+        int polls;
+        boolean kills;
+
+        @Override
+        public void working() {
+            polls++;
+            if (kills) {
+                throw new IllegalStateException("killed");
+            }
+        }
+
+        @Override
+        public long allowance(long wanted) {
+            return Long.MAX_VALUE;
+        }
+    }
+}
