@@ -7,7 +7,8 @@ abstract sealed class Frame {
     static final LuaValue[] NO_VALUES = {};
 
     /// The caller's frame, or null for a coroutine's first frame.
-    @Nullable Frame below;
+    @Nullable
+    Frame below;
 
     /// The number of frames below this one.
     final int depth;

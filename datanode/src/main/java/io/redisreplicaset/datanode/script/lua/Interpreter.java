@@ -94,7 +94,8 @@ final class Interpreter {
             case Op.NEW_FUNCTION ->
                 frame.set(a, function(frame, frame.prototype.functions().get(b)));
             case Op.CLOSE_UPVALUES -> frame.closeUpvalues(a);
-            case Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE, Op.MODULO, Op.POWER -> frame.set(a, operators.arithmetic(op, frame.value(b), frame.value(c)));
+            case Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.DIVIDE, Op.MODULO, Op.POWER ->
+                frame.set(a, operators.arithmetic(op, frame.value(b), frame.value(c)));
             case Op.EQUAL, Op.UNEQUAL, Op.LESS, Op.AT_MOST ->
                 frame.set(a, LuaBoolean.of(compare(op, frame.value(b), frame.value(c))));
             case Op.NEGATE -> frame.set(a, operators.negate(frame.value(b)));

@@ -46,15 +46,18 @@ public final class LuaBuffer {
     }
 
     private void ensure(int more) {
-        long needed = (long) length + more;
-        if (needed > bytes.length) {
-            long wanted = Math.max(needed, bytes.length * 2L);
-            meter.charge(wanted);
-            if (wanted > Integer.MAX_VALUE - 8) {
-                throw LuaError.outOfMemory();
-            }
-            bytes = Arrays.copyOf(bytes, (int) wanted);
+        if (more > bytes.length - length) {
+            grow((long) length + more);
         }
+    }
+
+    private void grow(long needed) {
+        long wanted = Math.max(needed, bytes.length * 2L);
+        meter.charge(wanted);
+        if (wanted > Integer.MAX_VALUE - 8) {
+            throw LuaError.outOfMemory();
+        }
+        bytes = Arrays.copyOf(bytes, (int) wanted);
     }
 
     public LuaString string() {

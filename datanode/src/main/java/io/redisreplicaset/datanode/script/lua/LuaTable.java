@@ -122,8 +122,10 @@ public final class LuaTable extends LuaValue {
 
     private int mainSlot(LuaValue key) {
         int mask = keys.length - 1;
+        if (key instanceof LuaString text) {
+            return text.hashCode() & mask;
+        }
         return switch (key) {
-            case LuaString text -> text.hashCode() & mask;
             case LuaBoolean truth -> (truth.isTrue() ? 1 : 0) & mask;
             case LuaNumber number -> {
                 long bits = number.value() == 0 ? 0 : Double.doubleToRawLongBits(number.value());
@@ -246,12 +248,8 @@ public final class LuaTable extends LuaValue {
     }
 
     private void put(LuaValue key, LuaValue value) {
-        if (key instanceof LuaNumber number) {
-            int index = (int) number.value();
-            if (index == number.value() && index > 0 && index <= array.length) {
-                array[index - 1] = value;
-                return;
-            }
+        if (putInArray(key, value)) {
+            return;
         }
         // Reject a nil key before the hash lookup, where it would match an empty slot.
         if (key.isNil()) {
@@ -265,22 +263,42 @@ public final class LuaTable extends LuaValue {
         if (key instanceof LuaNumber number && Double.isNaN(number.value())) {
             throw new LuaError("table index is NaN");
         }
-        add(key, value);
+        if (!addToHash(key, value)) {
+            grow(key);
+            addAfterResize(key, value);
+        }
     }
 
-    private void add(LuaValue key, LuaValue value) {
+    /// Adds a new key for which there is space. Unlike [#put], this cannot lead back to [#grow], a recursion that
+    /// is expensive to JIT-compile.
+    private void addAfterResize(LuaValue key, LuaValue value) {
+        if (!putInArray(key, value) && !addToHash(key, value)) {
+            throw new IllegalStateException("a resized table has no free slot");
+        }
+    }
+
+    /// @return false if the key is not an index of the array part
+    private boolean putInArray(LuaValue key, LuaValue value) {
+        if (key instanceof LuaNumber number) {
+            int index = (int) number.value();
+            if (index == number.value() && index > 0 && index <= array.length) {
+                array[index - 1] = value;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// @return false if the hash part is full
+    private boolean addToHash(LuaValue key, LuaValue value) {
         if (keys.length == 0) {
-            grow(key);
-            put(key, value);
-            return;
+            return false;
         }
         int slot = mainSlot(key);
         if (!values[slot].isNil()) {
             int free = freeSlot();
             if (free == NONE) {
-                grow(key);
-                put(key, value);
-                return;
+                return false;
             }
             int chainHead = mainSlot(keys[slot]);
             if (chainHead == slot) {
@@ -293,6 +311,7 @@ public final class LuaTable extends LuaValue {
         }
         keys[slot] = key;
         values[slot] = value;
+        return true;
     }
 
     /// Moves the entry in `slot` to the slot `free`. The entry was there only because of a collision, and a new key
@@ -389,12 +408,12 @@ public final class LuaTable extends LuaValue {
         makeHash(hashSlots);
         for (int i = arrayLength; i < oldArray.length; i++) {
             if (!oldArray[i].isNil()) {
-                put(LuaNumber.of(i + 1), oldArray[i]);
+                addAfterResize(LuaNumber.of(i + 1), oldArray[i]);
             }
         }
         for (int i = oldKeys.length - 1; i >= 0; i--) {
             if (!oldValues[i].isNil()) {
-                put(oldKeys[i], oldValues[i]);
+                addAfterResize(oldKeys[i], oldValues[i]);
             }
         }
     }
