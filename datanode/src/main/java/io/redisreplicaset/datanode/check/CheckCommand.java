@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.check;
+import java.nio.file.Path;
+import java.nio.file.Files;
 
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -60,7 +62,8 @@ public final class CheckCommand {
         if (!options.isEmpty()) {
             throw new IllegalArgumentException("expected only a file, got also '" + options.getFirst() + "'");
         }
-        try (InputStream file = new FileInputStream(name)) {
+        if (Files.isDirectory(Path.of(name)) || Files.notExists(Path.of(name))) {
+throw new IllegalArgumentException("expected an RDB file or redis://host:port, got '" + name + "'"); } try (InputStream file = new FileInputStream(name)) {
             return SnapshotCheck.run(file, findings);
         }
     }

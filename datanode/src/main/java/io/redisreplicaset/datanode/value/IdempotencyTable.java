@@ -85,7 +85,7 @@ public final class IdempotencyTable extends IdempotencyReader {
         memory.free(record);
     }
 
-    // ------------------------------------------------------------------ memory
+    // ---- Managing the table's memory
 
     private void countBytes(long more) {
         long at = memory.at(root) + RECORD_BYTES;

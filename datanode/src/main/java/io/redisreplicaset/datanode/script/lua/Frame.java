@@ -97,7 +97,7 @@ abstract sealed class Frame {
             open = NO_VALUES;
         }
 
-        // -------------------------------------------------------------- registers
+        // ---- Reading and writing registers
 
         /// Returns a register or a constant.
         LuaValue value(int operand) {
@@ -175,7 +175,7 @@ abstract sealed class Frame {
             }
         }
 
-        // -------------------------------------------------------------- upvalues and calls
+        // ---- Upvalues, and the results of calls
 
         int line() {
             return prototype.line(at);
