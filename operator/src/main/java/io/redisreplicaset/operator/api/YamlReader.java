@@ -63,11 +63,10 @@ final class YamlReader {
                             + (invalid.getContextMark().getLine() + 1) + ": ";
             throw new ManifestException(
                     invalid.getProblemMark(),
-                    "YAML",
-                    context + invalid.getProblem().replaceAll("\\R", " "));
+                    "YAML", "an error: " + context + invalid.getProblem().replaceAll("\\R", " "));
         } catch (YAMLException | NumberFormatException invalid) {
             // SnakeYAML does not wrap the NumberFormatException of an oversized Unicode escape.
-            throw new ManifestException("the file", "YAML", String.valueOf(invalid.getMessage()));
+            throw new ManifestException("the file", "YAML", "an error: " + invalid.getMessage());
         }
         return documents;
     }

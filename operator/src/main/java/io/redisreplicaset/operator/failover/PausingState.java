@@ -59,7 +59,7 @@ final class PausingState {
             actions.add(new Action.Pause(name, 0));
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
         }
-        if (master.isEmpty() || !hasReportedSinceStart(name)) {
+        if (master.filter(status -> status.writes().paused() || hasReportedSinceStart(name)).isEmpty()) {
             // The master's status is too old to judge the lag. Poll instead of aborting the switchover, because the
             // master may already have paused writes.
             return open.waitingShortly(List.of(new Action.PollStatus(name)), "waiting for " + name + " to answer");

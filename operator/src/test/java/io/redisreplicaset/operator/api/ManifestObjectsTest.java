@@ -60,7 +60,7 @@ final class ManifestObjectsTest {
     @Test
     void errors_name_their_position() {
         assertThat(refusal("a: &b 1\n---\na: *b"))
-                .isEqualTo("line 3, column 4: wanted YAML, got found undefined alias b");
+                .isEqualTo("line 3, column 4: wanted YAML, got an error: found undefined alias b");
         assertThat(refusal("a: &b [*b]"))
                 .isEqualTo("line 1, column 4: wanted a finite value, got &b, which contains itself");
         assertThat(refusal("<<: 1")).isEqualTo("line 1, column 1: wanted a map or a list of maps after <<, got 1");
