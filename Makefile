@@ -122,6 +122,14 @@ bench: build ## Measure the node against Valkey 9.1 and Redis 8.8 in the same ru
 bench-parts: $(BUILT) ## Run JMH microbenchmarks of the parser, hash table, tree and dispatch, about four minutes (ARGS=-h: options).
 	@config/bench/parts $(ARGS)
 
+.PHONY: bench-scripts
+bench-scripts: build ## Measure Lua and BullMQ on fresh, warm and just promoted data nodes against Redis and Valkey (ARGS=--help: options).
+	@config/bench/scripts $(ARGS)
+
+.PHONY: bench-large-keys
+bench-large-keys: build ## Measure how long COPY and DUMP of a large collection block, against Redis and Valkey (ARGS=--help: options).
+	@config/bench/large-keys $(ARGS)
+
 .PHONY: bench-failover
 bench-failover: build ## Measure the failover against Sentinel, in the same run.
 	@config/bench/failover $(ARGS)

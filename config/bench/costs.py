@@ -18,14 +18,24 @@ def ask(link: Connection, *words: object) -> object:
     return reply
 
 
-def print_heading(title: str, peers: Iterable[str]) -> None:
-    cells = [title, "data node", *peers, "ratio to the fastest peer"]
+def print_heading(title: str, peers: Iterable[str], ratios: Iterable[str] = ("ratio to the fastest peer",)) -> None:
+    cells = [title, "data node", *peers, *ratios]
     print("| " + " | ".join(cells) + " |\n" + "|---" * len(cells) + "|")
 
 
-def print_row(title: str, subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> None:
-    """Measures the subjects in turn and prints the medians in milliseconds. The data node must be the first."""
+def medians(subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> list[float]:
+    """Measures the subjects in turn, and returns each one's median."""
     samples = [[seconds(subject) for subject in subjects] for _ in range(rounds)]
-    ours, *theirs = (statistics.median(column) for column in zip(*samples, strict=True))
-    cells = [title, *(f"{cost * 1000:,.1f}" for cost in (ours, *theirs)), f"{ours / min(theirs):.2f}"]
-    print("| " + " | ".join(cells) + " |", flush=True)
+    return [statistics.median(column) for column in zip(*samples, strict=True)]
+
+
+def print_costs(title: str, seconds: Sequence[float], references: Iterable[float]) -> None:
+    """Prints the costs in milliseconds, then the ratio of the first, the data node's, to each reference."""
+    ratios = (f"{seconds[0] / reference:.2f}" for reference in references)
+    print("| " + " | ".join([title, *(f"{cost * 1000:,.1f}" for cost in seconds), *ratios]) + " |", flush=True)
+
+
+def print_row(title: str, subjects: Sequence[Subject], seconds: Callable[[Subject], float], rounds: int) -> None:
+    """Prints the medians and the ratio to the fastest peer. The data node must be the first subject."""
+    costs = medians(subjects, seconds, rounds)
+    print_costs(title, costs, [min(costs[1:])])
