@@ -268,6 +268,8 @@ final class ArchitectureTest {
                 .extracting(use -> use.getOriginClass().getSimpleName())
                 .containsOnly(
                         "DataNode",
+                        "DataServices",
+                        "ScratchNode",
                         "Membership",
                         "Engine",
                         "EngineServerContext",

@@ -314,6 +314,9 @@ public final class Directives {
     public static final Directive<Boolean> EXIT_WHEN_STDIN_CLOSES =
             yesNo("exit-when-stdin-closes", false, Change.START);
 
+    /// When to run a master's code on scratch data, so that the JVM compiles it before clients need it.
+    public static final Directive<String> JIT_WARM_UP = choice("jit-warm-up", "auto", Change.LIVE, "auto", "yes", "no");
+
     // The settings below configure this node's membership in a replica set, and its admin port for health probes.
     public static final Directive<String> REPLICASET_ID = text("replicaset-id", "", Change.START);
     public static final Directive<String> REPLICASET_NAME = text("replicaset-name", "", Change.START);

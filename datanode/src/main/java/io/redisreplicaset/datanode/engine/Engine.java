@@ -248,6 +248,11 @@ public final class Engine {
         return scripts;
     }
 
+    /// See [Scripts#warmUp].
+    public byte[] warmUpScripts() {
+        return scripts.warmUp();
+    }
+
     private RespWriter newReplies() {
         RespWriter writer = memoryLimits.newReplies(16 * 1024);
         writer.shareLargeValues();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.memory;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.management.ManagementFactory;
@@ -82,6 +83,19 @@ public class Memory implements DataReader, AutoCloseable {
     /// @throws MemoryRefusedException if the OS refuses, or references cannot address that much
     public static Memory reserve(long capacity) {
         return new Memory(addresses(capacity));
+    }
+
+    /// Uses each kind of off-heap access once. The JVM links them on first use, which would delay the first write
+    /// by milliseconds. Thread-safe.
+    public static void linkAccessors() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment scratch = arena.allocate(Long.BYTES);
+            scratch.set(BYTE, 0, scratch.get(BYTE, 0));
+            scratch.set(SHORT, 0, scratch.get(SHORT, 0));
+            scratch.set(INT, 0, scratch.get(INT, 0));
+            scratch.set(LONG, 0, scratch.get(LONG, 0));
+            MemorySegment.copy(new byte[Long.BYTES], 0, scratch, BYTE, 0, Long.BYTES);
+        }
     }
 
     static AddressSpace addresses(long capacity) {

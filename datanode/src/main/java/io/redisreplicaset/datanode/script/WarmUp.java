@@ -2,15 +2,12 @@ package io.redisreplicaset.datanode.script;
 
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 
-/// Loads and links the Lua interpreter's classes by running one script in a throwaway engine. Without this, the
+/// Loads and links the Lua interpreter's classes by running one script against a stub server. Without this, the
 /// first script after a start or a promotion would stall the main thread for that work.
 public final class WarmUp {
-    private static final int REPLY_BYTES = 1024;
-
     private static final String SCRIPT = """
             local function pair(name, ...) return {name = name, values = {...}} end
             local packed = cmsgpack.pack(pair(KEYS[1], tonumber(ARGV[1]) + 0.5))
@@ -21,15 +18,14 @@ public final class WarmUp {
                 table.insert(parts, string.format('%s:%d', job.name, math.floor(value) * i))
               end
             end
-            return {table.concat(parts, ',') .. string.sub(redis.call('get', unpack(KEYS)), 1, 1), #parts}
+            return {table.concat(parts, ',') .. string.sub(redis.call('lindex', unpack(KEYS), 1), 1, 1), #parts}
             """;
 
     private WarmUp() {}
 
     /// Runs a sample Lua script against a stub server, and returns its RESP reply.
-    public static byte[] run() {
+    public static byte[] run(ScriptEngine engine) {
         NoServer server = new NoServer();
-        ScriptEngine engine = new ScriptEngine(server, (_, _) -> {}, REPLY_BYTES);
         RespWriter reply = new RespWriter();
         engine.run(
                 engine.read(Ascii.bytes(SCRIPT)),
@@ -41,7 +37,7 @@ public final class WarmUp {
     }
 
     /// Answers every command with a constant, so no data or statistics change.
-    private static final class NoServer implements ScriptHost, Meter.Watch {
+    private static final class NoServer implements ScriptHost {
         @Override
         public void call(Request request, RespWriter reply) {
             reply.bulk("value");
@@ -57,13 +53,5 @@ public final class WarmUp {
 
         @Override
         public void replicates(boolean toReplicas, boolean toFile) {}
-
-        @Override
-        public void working() {}
-
-        @Override
-        public long allowance(long wanted) {
-            return wanted;
-        }
     }
 }

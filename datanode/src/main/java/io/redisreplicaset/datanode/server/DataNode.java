@@ -33,11 +33,9 @@ import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.DiskThread;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
-import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
 import io.redisreplicaset.datanode.resp.ServerVersion;
-import io.redisreplicaset.datanode.script.WarmUp;
 import io.redisreplicaset.datanode.server.admin.Admin;
 import io.redisreplicaset.datanode.server.files.AclStartupLoader;
 import io.redisreplicaset.datanode.server.files.ConfigOnDisk;
@@ -66,9 +64,7 @@ import io.redisreplicaset.datanode.transport.TlsPolicy;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.transport.client.Listeners;
 import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
-import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.SourceNetwork;
-import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -133,29 +129,12 @@ final class DataNode {
         membership = Membership.configured(core, loop, files.directory());
         SetMembership set =
                 membership.map(present -> present.member().history()).orElse(SetMembership.NONE);
-        disk = SnapshotDisk.withThread(loop.tasks());
-        SnapshotLoads loads = new SnapshotLoads(
-                core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
-        SnapshotScheduler scheduler = new SnapshotScheduler(
-                core.env(),
-                core.diagnostics().stats(),
-                core.dataset(),
-                core.memoryLimits(),
-                disk,
-                new SnapshotThreads(),
-                loop.tasks());
-        replication = new Replication(
-                core,
-                new Replication.Ports(
-                        set, new UpstreamConnector(loop, settings), ReplicaFeed::of, scheduler, loads, disk));
-        Snapshots snapshots = new Snapshots(
-                core.env(),
-                core.diagnostics(),
-                core.dataset().state(),
-                core.writePath().aofBuffer(),
-                scheduler,
-                loads,
-                replication);
+        DataServices services = DataServices.create(core, loop, set);
+        disk = services.disk();
+        replication = services.replication();
+        SnapshotLoads loads = services.loads();
+        SnapshotScheduler scheduler = services.scheduler();
+        Snapshots snapshots = services.snapshots();
         RdbStartupLoader firstSnapshot = new RdbStartupLoader(core.env(), core.dataset(), loads, disk, exit);
         AppendOnlyFile aof = appendOnlyFile(scheduler, loads);
         aof.watchConfig(config);
@@ -168,17 +147,7 @@ final class DataNode {
                 aof,
                 firstSnapshot,
                 exit);
-        shutdown = new Shutdown(
-                core.env(),
-                core.dataset().state(),
-                core.dataset().loadProgress(),
-                core.writePath(),
-                loads,
-                snapshots,
-                disk,
-                shutdownParticipants(),
-                exit,
-                replication::isReplica);
+        shutdown = services.newShutdown(core, shutdownParticipants(), exit);
         admin = new Admin(
                 core.env(),
                 core.diagnostics(),
@@ -223,6 +192,11 @@ final class DataNode {
                 transfers,
                 shutdown));
         membership.ifPresent(present -> info.addAll(List.of(present.member(), present.masterPort())));
+        if (sentinel.isEmpty()) {
+            WarmUpScheduler warmUp = warmUpScheduler();
+            parts.add(warmUp);
+            info.add(warmUp);
+        }
         engine = new Engine(
                 core,
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
@@ -239,13 +213,7 @@ final class DataNode {
                                 profiles),
                         transfers,
                         shutdown,
-                        new NodeServerState(
-                                core.env().settings(),
-                                core.dataset().state(),
-                                core.dataset().loadProgress(),
-                                replication,
-                                snapshots,
-                                gate),
+                        services.newServerState(core, gate),
                         parts,
                         info,
                         sentinelPort.map(SentinelPort::sidePort)),
@@ -277,6 +245,15 @@ final class DataNode {
         parts.add(jvm);
         parts.add(new GcTrigger(Runtime.getRuntime(), core.env().clock()));
         return parts;
+    }
+
+    private WarmUpScheduler warmUpScheduler() {
+        WarmUpScheduler.Ports ports = new WarmUpScheduler.Ports(
+                replication::isReplica,
+                core.memoryLimits().use()::freeBytes,
+                WarmUpScheduler::suitsThisJvm,
+                cores -> WarmUpRun.start(loop.kind(), WarmUpRun.ROUNDS, cores));
+        return new WarmUpScheduler(settings, log, ports, loop.nanos());
     }
 
     /// Passes the command engine to the components that run commands, such as replication. They cannot get it in
@@ -382,7 +359,7 @@ final class DataNode {
 
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
-            byte[] _ = WarmUp.run();
+            byte[] _ = engine.warmUpScripts();
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         } else {
             systemd.ready(settings, log);

@@ -222,6 +222,14 @@ public final class MainEventLoop {
         isStopping = true;
     }
 
+    /// Closes all connections and the selector after [#run] has returned. Needed only if the process lives on.
+    public void close() {
+        var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        while (!loop.isTerminated()) {
+            loop.runNow();
+        }
+    }
+
     /// Makes [#run] return after the current iteration. Thread-safe.
     public void stop() {
         isStopping = true;

@@ -30,13 +30,19 @@ public final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocat
         readsOn = true;
     }
 
+    /// Gives up the buffer. A later read allocates a new one.
+    public void release() {
+        if (shared != null) {
+            shared.release();
+            shared = null;
+        }
+    }
+
     private ByteBuf next(ByteBufAllocator allocator) {
         readsOn = false;
         ByteBuf buffer = shared;
         if (buffer == null || buffer.refCnt() > 1) {
-            if (buffer != null) {
-                buffer.release();
-            }
+            release();
             buffer = allocator.directBuffer(bytes, bytes);
             shared = buffer;
         }

@@ -76,10 +76,13 @@ public final class ParkedClients {
 
     /// Registers a client whose request must wait, in the queue for its block reason.
     public void add(Client client) {
-        switch (client.blockReason()) {
-            case BlockReason.ForAcks acks -> forAcks.add(client, acks);
-            case BlockReason.Postponed wait when wait.until() == BlockReason.Until.END_OF_PAUSE -> paused.add(client);
-            case null, default -> others.add(client);
+        BlockReason reason = client.blockReason();
+        if (reason instanceof BlockReason.ForAcks acks) {
+            forAcks.add(client, acks);
+        } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.END_OF_PAUSE) {
+            paused.add(client);
+        } else {
+            others.add(client);
         }
     }
 
@@ -126,19 +129,13 @@ public final class ParkedClients {
     }
 
     private void serve(Client client, long nowNanos) {
+        // Scripts take this shortcut, so that the first one does not wait 2 ms for the JVM to link the type switch.
+        if (client.blockReason() instanceof BlockReason.Postponed wait) {
+            retryIfDue(client, wait, nowNanos);
+            return;
+        }
         switch (client.blockReason()) {
             case null -> remove(client);
-            case BlockReason.Postponed(Request request, var _, BlockReason.Until until) -> {
-                boolean isDue = switch (until) {
-                    case END_OF_ITERATION -> true;
-                    case END_OF_PAUSE -> isPauseOver(nowNanos);
-                    case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(request);
-                    case REPLIES_HAVE_LEFT -> mayResume(client);
-                };
-                if (isDue && !client.isClosing()) {
-                    retry(client, request);
-                }
-            }
             case BlockReason.ForDisk(var answer) -> {
                 if (answer.isKnown()) {
                     answer(client, answer::write);
@@ -151,9 +148,21 @@ public final class ParkedClients {
                 }
             }
             case BlockReason.ForShutdown() -> answerShutdown(client);
-            case BlockReason.ForAcks _, BlockReason.ForKeys _ ->
+            case BlockReason.ForAcks _, BlockReason.ForKeys _, BlockReason.Postponed _ ->
                 throw new IllegalStateException(
                         "client " + client.id() + " is in the wrong wait queue for its block reason");
+        }
+    }
+
+    private void retryIfDue(Client client, BlockReason.Postponed wait, long nowNanos) {
+        boolean isDue = switch (wait.until()) {
+            case END_OF_ITERATION -> true;
+            case END_OF_PAUSE -> isPauseOver(nowNanos);
+            case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(wait.request());
+            case REPLIES_HAVE_LEFT -> mayResume(client);
+        };
+        if (isDue && !client.isClosing()) {
+            retry(client, wait.request());
         }
     }
 

@@ -23,6 +23,7 @@ import io.redisreplicaset.datanode.script.ScriptCode;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
+import io.redisreplicaset.datanode.script.WarmUp;
 import io.redisreplicaset.datanode.script.lua.Meter;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -82,7 +83,14 @@ public final class Scripts implements ScriptControl, InfoSource {
         functions.whileRunning(this::working);
     }
 
-    /// The Lua engine for EVAL. Created lazily, because many nodes never run a script.
+    /// Creates the Lua engine and runs the [WarmUp] script in it. Returns that script's reply.
+    public byte[] warmUp() {
+        byte[] reply = WarmUp.run(engine());
+        heap.scriptIsOver();
+        return reply;
+    }
+
+    /// The Lua engine for EVAL. Created lazily, because a Sentinel needs none.
     private ScriptEngine engine() {
         ScriptEngine present = engine;
         if (present == null) {
@@ -132,9 +140,11 @@ public final class Scripts implements ScriptControl, InfoSource {
         running = run;
         watch.begin(nowNanos);
         try {
-            switch (code) {
-                case Script script -> engine().run(script, keys, arguments, run, in.reply());
-                case LibraryFunction function -> functions.engine().call(function, keys, arguments, run, in.reply());
+            // Not a type switch: the JVM takes a millisecond to link one, which the first script would wait for.
+            if (code instanceof LibraryFunction function) {
+                functions.engine().call(function, keys, arguments, run, in.reply());
+            } else {
+                engine().run((Script) code, keys, arguments, run, in.reply());
             }
         } catch (ScriptFailure failure) {
             if (!failure.isCounted()) {

@@ -141,7 +141,7 @@ public final class SystemMemory implements EventLoopTask {
                 : MemoryBudget.ofMachine(limit, bufferLimits());
     }
 
-    private static BufferLimits bufferLimits() {
+    public static BufferLimits bufferLimits() {
         long heapBytes = Runtime.getRuntime().maxMemory();
         String option = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                 .getVMOption("MaxDirectMemorySize")

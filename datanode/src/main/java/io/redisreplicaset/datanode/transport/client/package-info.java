@@ -7,6 +7,7 @@
 /// | [ConnectionSorter], `HeldInput` | moves a new connection to its loop; input that waits for a session |
 /// | [Listeners], `BindAddress`, `ProtectedMode` | the listening sockets; `bind`; `protected-mode` |
 /// | [ClientSession], `OutputBufferLimiter` | one client connection; `client-output-buffer-limit` |
+/// | [LoopbackClient] | a client inside the process, for the JIT warm-up |
 /// | `PreparedOutput` | a client's output in buffers |
 /// | `QueryBuffer` | a client's query buffer |
 /// | [MasterPort], `ProxiedClient` | the port that always leads to the master; one client on it |

@@ -1,0 +1,75 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
+import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
+import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
+import io.redisreplicaset.datanode.server.process.Exit;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
+import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
+/// The snapshot and replication components of one engine. Creating them opens no file and starts no thread.
+
+record DataServices(
+        SnapshotDisk disk,
+        SnapshotLoads loads,
+        SnapshotScheduler scheduler,
+        Replication replication,
+        Snapshots snapshots) {
+    static DataServices create(EngineCore core, MainEventLoop loop, SetMembership set) {
+        SnapshotDisk disk = SnapshotDisk.withThread(loop.tasks());
+        SnapshotLoads loads = new SnapshotLoads(
+                core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        SnapshotScheduler scheduler = new SnapshotScheduler(
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.memoryLimits(),
+                disk,
+                new SnapshotThreads(),
+                loop.tasks());
+        UpstreamConnector connector = new UpstreamConnector(loop, core.env().settings());
+        Replication replication =
+                new Replication(core, new Replication.Ports(set, connector, ReplicaFeed::of, scheduler, loads, disk));
+        Snapshots snapshots = new Snapshots(
+                core.env(),
+                core.diagnostics(),
+                core.dataset().state(),
+                core.writePath().aofBuffer(),
+                scheduler,
+                loads,
+                replication);
+        return new DataServices(disk, loads, scheduler, replication, snapshots);
+    }
+
+    Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, Exit exit) {
+        return new Shutdown(
+                core.env(),
+                core.dataset().state(),
+                core.dataset().loadProgress(),
+                core.writePath(),
+                loads,
+                snapshots,
+                disk,
+                participants,
+                exit,
+                replication::isReplica);
+    }
+
+    NodeServerState newServerState(EngineCore core, DataGate gate) {
+        return new NodeServerState(
+                core.env().settings(),
+                core.dataset().state(),
+                core.dataset().loadProgress(),
+                replication,
+                snapshots,
+                gate);
+    }
+}

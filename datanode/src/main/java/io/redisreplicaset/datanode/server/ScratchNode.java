@@ -1,0 +1,136 @@
+package io.redisreplicaset.datanode.server;
+
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.util.concurrent.FastThreadLocal;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.NullConnection;
+import io.redisreplicaset.datanode.command.family.AllCommands;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.ConfigChanges;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.port.DataGate;
+import io.redisreplicaset.datanode.engine.port.EnginePorts;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.engine.port.SetMembership;
+import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.server.member.NoMembership;
+import io.redisreplicaset.datanode.server.process.Exit;
+import io.redisreplicaset.datanode.server.process.SystemClock;
+import io.redisreplicaset.datanode.server.process.SystemMemory;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.TlsPolicy;
+import io.redisreplicaset.datanode.transport.TransportKind;
+import io.redisreplicaset.datanode.transport.client.LoopbackClient;
+import io.redisreplicaset.datanode.transport.link.MigrateConnectionPool;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+/// A throwaway master inside the process, for the JIT warm-up. It has its own thread, settings, data, statistics
+/// and replication stream, and no files or listeners. It shares only Netty's buffer pool with the real data node.
+///
+/// It is built from the real components rather than stubs, because the JIT compiler specializes code for the
+/// classes that it has seen.
+
+final class ScratchNode implements AutoCloseable {
+    /// Address space for the data. The warm-up writes to only a part of it.
+    private static final long CAPACITY_BYTES = 16L << 20;
+
+    private static final long BACKLOG_BYTES = 64L << 10;
+    private static final long MAX_BULK_BYTES = 1L << 20;
+    private static final NodeLog NO_LOG = (_, _) -> {};
+
+    private final Thread thread = Thread.currentThread();
+    private final MainEventLoop loop;
+    private final EngineCore core;
+    private final Engine engine;
+
+    /// Starts a scratch node on a new thread, and waits until it is built.
+    static ScratchNode start(TransportKind transport) {
+        CompletableFuture<ScratchNode> built = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("warm-up-loop").start(() -> {
+            ScratchNode node;
+            try {
+                node = new ScratchNode(transport);
+            } catch (ConfigException | RuntimeException | Error failed) {
+                built.completeExceptionally(failed);
+                return;
+            }
+            built.complete(node);
+            node.run();
+        });
+        return built.join();
+    }
+
+    private ScratchNode(TransportKind transport) throws ConfigException {
+        Settings settings = new Settings();
+        settings.set(Directives.SAVE, List.of());
+        settings.set(Directives.REPL_BACKLOG_BYTES, BACKLOG_BYTES);
+        // The default would be refused in a small heap.
+        settings.set(Directives.PROTO_MAX_BULK_BYTES, MAX_BULK_BYTES);
+        SystemClock clock = new SystemClock();
+        loop = new MainEventLoop(transport, clock, new TlsPolicy(settings, NO_LOG));
+        core = new EngineCore(
+                settings,
+                clock,
+                NO_LOG,
+                new SecureRandom(),
+                Memory.reserve(CAPACITY_BYTES),
+                PooledByteBufAllocator.DEFAULT);
+        core.memoryLimits().use().bufferLimits(SystemMemory.bufferLimits());
+        ConfigChanges config = new ConfigChanges(core, Optional.empty());
+        DataServices services = DataServices.create(core, loop, SetMembership.NONE);
+        ShutdownParticipants participants = new ShutdownParticipants(
+                _ -> {},
+                services.replication(),
+                ShutdownParticipants.Member.NONE,
+                ShutdownParticipants.ProxiedClients.NONE);
+        EnginePorts ports = new EnginePorts(
+                services.replication(),
+                services.snapshots(),
+                config,
+                new NoMembership(),
+                new MigrateConnectionPool(loop),
+                services.newShutdown(core, participants, new Exit(loop)),
+                services.newServerState(core, DataGate.OPEN),
+                List.of(services.scheduler(), services.snapshots(), services.replication()),
+                List.of(),
+                Optional.empty());
+        engine = new Engine(core, AllCommands.table(), ports, new Client(0, new NullConnection("?:0"), 0));
+        services.replication().connect(engine);
+        // Without a backlog, writes would skip the code that encodes them for replicas.
+        core.writePath().stream().enableBacklog();
+    }
+
+    private void run() {
+        try {
+            loop.run(engine);
+        } finally {
+            loop.close();
+            core.writePath().stream().disableBacklog();
+            core.dataset().keyspace().memory().close();
+            // Returns this thread's cached buffers to Netty's pool.
+            FastThreadLocal.removeAll();
+        }
+    }
+
+    LoopbackClient connect() throws IOException {
+        return LoopbackClient.connect(engine, loop);
+    }
+
+    /// Stops the thread, and waits until it has freed the data and closed the sockets.
+    @Override
+    public void close() {
+        loop.stop();
+        try {
+            thread.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

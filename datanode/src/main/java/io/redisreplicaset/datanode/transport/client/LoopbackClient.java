@@ -1,0 +1,102 @@
+package io.redisreplicaset.datanode.transport.client;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.resp.ReplyParser;
+import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.transport.MainEventLoop;
+import io.redisreplicaset.datanode.transport.SharedReadBuffer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Optional;
+/// A blocking client of an engine in the same process, over TCP on the loopback interface.
+///
+/// The client listens and the engine's side dials, so no other process can ever send the engine a command. The
+/// listening socket is closed as soon as the two are connected.
+
+public final class LoopbackClient implements Closeable {
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
+
+    private final Socket socket;
+    private final RespWriter output = new RespWriter();
+    private final ReplyParser replies = new ReplyParser(MAX_REPLY_BYTES);
+    private final byte[] input = new byte[8192];
+
+    private LoopbackClient(Socket socket) {
+        this.socket = socket;
+    }
+
+    /// Connects to `engine`, whose `loop` must be running on another thread.
+    public static LoopbackClient connect(Engine engine, MainEventLoop loop) throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            listener.setSoTimeout(TIMEOUT_MILLIS);
+            SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
+            ChannelFuture dialing = loop.dial(loop::newPlainLink)
+                    .option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer)
+                    .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                    .handler(new ClientSession(engine, loop, new SessionHandoff(engine, Optional.empty())))
+                    .connect(listener.getLocalSocketAddress());
+            ChannelFuture _ = dialing.channel().closeFuture().addListener(_ -> readBuffer.release());
+            if (!dialing.awaitUninterruptibly(TIMEOUT_MILLIS) || !dialing.isSuccess()) {
+                throw new IOException("can't connect over the loopback interface", dialing.cause());
+            }
+            Socket socket = listener.accept();
+            if (!socket.getRemoteSocketAddress().equals(dialing.channel().localAddress())) {
+                socket.close();
+                throw new IOException("another process connected to the loopback port first");
+            }
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setTcpNoDelay(true);
+            return new LoopbackClient(socket);
+        }
+    }
+
+    /// Sends the requests as one pipeline. Their replies must fit in the socket's buffers.
+    public void send(List<String[]> requests) throws IOException {
+        output.clear();
+        for (String[] words : requests) {
+            output.array(words.length);
+            for (String word : words) {
+                output.bulk(word);
+            }
+        }
+        socket.getOutputStream().write(output.buffer(), 0, output.length());
+    }
+
+    /// Waits for `count` replies and discards them.
+    ///
+    /// @throws IOException a reply is an error, or the connection failed
+    public void awaitReplies(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            if (nextReply() instanceof RespValue.Failure(String error)) {
+                throw new IOException(error);
+            }
+        }
+    }
+
+    /// Waits for the next reply, which may be an error.
+    public RespValue nextReply() throws IOException {
+        RespValue reply = replies.next();
+        while (reply == null) {
+            int count = socket.getInputStream().read(input);
+            if (count < 0) {
+                throw new IOException("the engine closed the connection");
+            }
+            replies.feed(input, 0, count);
+            reply = replies.next();
+        }
+        return reply;
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,56 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.transport.TransportKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class WarmUpRunTest {
+    private static final double UNLIMITED_CORES = 1000;
+    private static final List<String> SECTIONS =
+            List.of("stats", "commandstats", "errorstats", "keyspace", "replication", "clients");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "nio"})
+    void the_workload_succeeds_and_leaves_no_trace_in_another_engine(String transport, @TempDir Path directory) {
+        WiredNode real = WiredNode.standalone(directory);
+        String before = real.engine.engine.info(SECTIONS);
+
+        Future<?> run = WarmUpRun.start(TransportKind.choose(transport), 100, UNLIMITED_CORES);
+
+        assertThat(run).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(real.engine.engine.info(SECTIONS)).isEqualTo(before);
+        assertThat(real.engine.engine.info(List.of("memory"))).contains("number_of_cached_scripts:0");
+        assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .doesNotContain("warm-up-loop");
+    }
+
+    @Test
+    void the_startup_script_creates_the_lua_engine_and_leaves_no_other_trace(@TempDir Path directory) {
+        Engine engine = WiredNode.standalone(directory).engine.engine;
+        String before = engine.info(SECTIONS);
+
+        assertThat(engine.warmUpScripts()).asString().isEqualTo("*2\r\n$6\r\nkey:1v\r\n:1\r\n");
+
+        assertThat(engine.info(SECTIONS)).isEqualTo(before);
+        assertThat(engine.info(List.of("memory")))
+                .contains("number_of_cached_scripts:0")
+                .doesNotContain("used_memory_lua:0");
+    }
+
+    @Test
+    void pauses_meet_the_cpu_target_but_last_at_most_a_second() {
+        assertThat(WarmUpRun.pauseNanos(100, 150, 0.25)).isEqualTo(250);
+        assertThat(WarmUpRun.pauseNanos(100, 500, 0.25)).isZero();
+        assertThat(WarmUpRun.pauseNanos(9_000_000_000L, 0, 0.25)).isEqualTo(1_000_000_000);
+    }
+}
