@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Parses an ACL file, with one `user <name> <rule> …` per line. Continues after an error to report all errors at once.
-final class AclFileParser { private static final String BYTE_ORDER_MARK = "\uFEFF";
+final class AclFileParser {
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final KnownCommands known;
     private final String source;
@@ -22,7 +23,8 @@ final class AclFileParser { private static final String BYTE_ORDER_MARK = "\uFEF
 
     Map<String, Rules> read(String text) throws RuleException {
         int number = 0;
-        for (String line : text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).split("\n", -1)) {
+        for (String line :
+                text.substring(text.startsWith(BYTE_ORDER_MARK) ? 1 : 0).split("\n", -1)) {
             number++;
             if (!line.isBlank() && !line.strip().startsWith("#")) {
                 read(number, List.of(line.strip().split(" ")));

@@ -1,6 +1,4 @@
 package io.redisreplicaset.datanode.check;
-import java.nio.file.Path;
-import java.nio.file.Files;
 
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -9,6 +7,8 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -63,7 +63,9 @@ public final class CheckCommand {
             throw new IllegalArgumentException("expected only a file, got also '" + options.getFirst() + "'");
         }
         if (Files.isDirectory(Path.of(name)) || Files.notExists(Path.of(name))) {
-throw new IllegalArgumentException("expected an RDB file or redis://host:port, got '" + name + "'"); } try (InputStream file = new FileInputStream(name)) {
+            throw new IllegalArgumentException("expected an RDB file or redis://host:port, got '" + name + "'");
+        }
+        try (InputStream file = new FileInputStream(name)) {
             return SnapshotCheck.run(file, findings);
         }
     }

@@ -155,10 +155,12 @@ final class UsersTest {
         assertThat(users.all()).extracting(User::name).containsExactly("bob", "default");
     }
 
-@Test void a_file_may_begin_with_a_byte_order_mark() throws RuleException {
- users.replaceAll("f", "\uFEFFuser bob on\r\n");
+    @Test
+    void a_file_may_begin_with_a_byte_order_mark() throws RuleException {
+        users.replaceAll("f", "\uFEFFuser bob on\r\n");
 
- assertThat(users.find("bob")).isNotNull(); }
+        assertThat(users.find("bob")).isNotNull();
+    }
 
     @Test
     void users_grow_only_within_their_budget_and_can_always_shrink() throws RuleException {

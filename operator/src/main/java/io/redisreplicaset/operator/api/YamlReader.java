@@ -63,7 +63,8 @@ final class YamlReader {
                             + (invalid.getContextMark().getLine() + 1) + ": ";
             throw new ManifestException(
                     invalid.getProblemMark(),
-                    "YAML", "an error: " + context + invalid.getProblem().replaceAll("\\R", " "));
+                    "YAML",
+                    "an error: " + context + invalid.getProblem().replaceAll("\\R", " "));
         } catch (YAMLException | NumberFormatException invalid) {
             // SnakeYAML does not wrap the NumberFormatException of an oversized Unicode escape.
             throw new ManifestException("the file", "YAML", "an error: " + invalid.getMessage());

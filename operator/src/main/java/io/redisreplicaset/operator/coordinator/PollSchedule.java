@@ -32,9 +32,9 @@ final class PollSchedule {
     private static final Duration MAX_INTERVAL_WHILE_UNKNOWN = Duration.ofMillis(500);
 
     /// A push that is read this soon after a poll may be older than the poll's reply.
-private static final Duration PUSH_AFTER_POLL = Duration.ofMillis(100);
+    private static final Duration PUSH_AFTER_POLL = Duration.ofMillis(100);
 
-private final Duration interval;
+    private final Duration interval;
     private Instant lastChange;
     private Instant lastPoll;
 
@@ -64,7 +64,9 @@ private final Duration interval;
     }
 
     /// Whether a push that has just arrived is worth reading.
-    boolean awaitsPush(Observation<NodeStatus> cached, Instant now) { return isQuiet(cached) && now.isAfter(lastPoll.plus(PUSH_AFTER_POLL)); }
+    boolean awaitsPush(Observation<NodeStatus> cached, Instant now) {
+        return isQuiet(cached) && now.isAfter(lastPoll.plus(PUSH_AFTER_POLL));
+    }
 
     /// Whether the node is healthy and has not changed lately, so that its pushes replace the polls.
     private boolean isQuiet(Observation<NodeStatus> status) {

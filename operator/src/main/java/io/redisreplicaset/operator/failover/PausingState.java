@@ -59,7 +59,8 @@ final class PausingState {
             actions.add(new Action.Pause(name, 0));
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
         }
-        if (master.filter(status -> status.writes().paused() || hasReportedSinceStart(name)).isEmpty()) {
+        if (master.filter(status -> status.writes().paused() || hasReportedSinceStart(name))
+                .isEmpty()) {
             // The master's status is too old to judge the lag. Poll instead of aborting the switchover, because the
             // master may already have paused writes.
             return open.waitingShortly(List.of(new Action.PollStatus(name)), "waiting for " + name + " to answer");
@@ -98,7 +99,12 @@ final class PausingState {
         return end.isBefore(latest) ? end : latest;
     }
 
-private boolean hasReportedSinceStart(String name) { return view.observed().node(name).flatMap(node -> node.status().since(attempt.startedAt())).isPresent(); }
+    private boolean hasReportedSinceStart(String name) {
+        return view.observed()
+                .node(name)
+                .flatMap(node -> node.status().since(attempt.startedAt()))
+                .isPresent();
+    }
 
     /// Whether the master's Service already points to the future master. That happens only once this replica has
     /// nearly caught up. The switchover's timeout counts from that moment, even if the replica falls behind again.

@@ -77,7 +77,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// requests would delay the failovers of running sets.
     private static final int MAX_CONCURRENT_CREATIONS = 8;
 
-private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
+    private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final SetEvents events;
@@ -178,8 +178,12 @@ private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
             return UpdateControl.noUpdate();
         }
         Parts here = Objects.requireNonNull(parts, "prepareEventSources must run before reconcile");
- if (hasStarted(cached) || !here.cluster().pods().labelled(cached).isEmpty()) { return reconcileAndMeasure(cached, here); }
- if (!creations.tryAcquire()) { return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(CREATION_RETRY.toMillis()); }
+        if (hasStarted(cached) || !here.cluster().pods().labelled(cached).isEmpty()) {
+            return reconcileAndMeasure(cached, here);
+        }
+        if (!creations.tryAcquire()) {
+            return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(CREATION_RETRY.toMillis());
+        }
         try {
             return reconcileAndMeasure(cached, here);
         } finally {
@@ -187,7 +191,8 @@ private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
         }
     }
 
-    private UpdateControl<RedisReplicaSet> reconcileAndMeasure(RedisReplicaSet cached, Parts here) throws InterruptedException {
+    private UpdateControl<RedisReplicaSet> reconcileAndMeasure(RedisReplicaSet cached, Parts here)
+            throws InterruptedException {
         Instant begin = steadyClock.instant();
         String outcome = "failed";
         try {

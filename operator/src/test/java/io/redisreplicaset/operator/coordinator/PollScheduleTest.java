@@ -61,9 +61,11 @@ final class PollScheduleTest {
         assertThat(schedule.confirms(seen(master(0), 0), seen(master(0), 1400))).isFalse();
     }
 
-@Test void pushes_that_were_buffered_during_a_poll_are_skipped() {
-assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(5))).isFalse();
-assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(500))).isTrue(); }
+    @Test
+    void pushes_that_were_buffered_during_a_poll_are_skipped() {
+        assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(5))).isFalse();
+        assertThat(schedule.awaitsPush(seen(master(0), 0), NOW.plusMillis(500))).isTrue();
+    }
 
     static List<ObservedNodeBuilder> unhealthyNodes() {
         return List.of(

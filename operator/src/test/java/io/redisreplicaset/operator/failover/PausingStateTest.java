@@ -192,10 +192,12 @@ final class PausingStateTest {
         assertThat(step.step().phase()).isEqualTo(Phase.SWITCHING_OVER);
     }
 
-@Test void the_lag_is_not_judged_by_a_master_offset_from_before_the_switchover() {
- SetFixture set = pausing().with(0, node -> node.askedAt = SetFixture.NOW.minusSeconds(1));
+    @Test
+    void the_lag_is_not_judged_by_a_master_offset_from_before_the_switchover() {
+        SetFixture set = pausing().with(0, node -> node.askedAt = SetFixture.NOW.minusSeconds(1));
 
- assertThat(StepUnderTest.of(set).effects()).containsExactly(new Action.PollStatus("cache-0")); }
+        assertThat(StepUnderTest.of(set).effects()).containsExactly(new Action.PollStatus("cache-0"));
+    }
 
     @Test
     void a_master_that_never_answers_again_is_given_up_in_time_and_told_to_go_on() {

@@ -76,7 +76,8 @@ final class SpecFileTest {
         save("spec:\n  config: {hz: 10\n");
 
         assertThat(problem())
-                .hasMessage(path() + ": line 3, column 1: wanted YAML, got an error: while parsing a flow mapping from line 2:"
+                .hasMessage(path()
+                        + ": line 3, column 1: wanted YAML, got an error: while parsing a flow mapping from line 2:"
                         + " expected ',' or '}', but got <stream end>");
     }
 

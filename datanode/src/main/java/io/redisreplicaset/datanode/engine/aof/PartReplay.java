@@ -197,7 +197,9 @@ final class PartReplay {
         String what =
                 " command '" + failed.name() + "' reading the append only file " + part.name() + " at offset " + offset;
         if (failed.error().startsWith("ERR unknown command")) {
-            throw new Failure("Unknown" + what + ". On the server that wrote it, delete unsupported keys and run BGREWRITEAOF", false);
+            throw new Failure(
+                    "Unknown" + what + ". On the server that wrote it, delete unsupported keys and run BGREWRITEAOF",
+                    false);
         }
         String message = "Failed" + what + ": " + failed.error();
         if (stopsAtFailure || !failed.isDivergence()) {

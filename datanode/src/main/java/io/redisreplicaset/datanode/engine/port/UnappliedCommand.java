@@ -65,7 +65,10 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
         return error.startsWith("OOM");
     }
 
-public String errorWithoutArguments() { int end = error.indexOf(ARGUMENTS); return end < 0 ? error : error.substring(0, end); }
+    public String errorWithoutArguments() {
+        int end = error.indexOf(ARGUMENTS);
+        return end < 0 ? error : error.substring(0, end);
+    }
 
     /// Describes the failure as a phrase that follows "this node".
     public String describe() {

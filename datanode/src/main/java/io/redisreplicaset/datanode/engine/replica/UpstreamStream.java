@@ -239,8 +239,8 @@ final class UpstreamStream implements StreamReader.Applier {
     private void report(UnappliedCommand failed, ApplyError.Kind kind) {
         stats.unexpectedErrorReplies++;
         env.log()
-                .warning("== CRITICAL == This replica is sending an error to its master: '" + failed.errorWithoutArguments()
-                        + "' after processing the command '" + failed.name() + "'");
+                .warning("== CRITICAL == This replica is sending an error to its master: '"
+                        + failed.errorWithoutArguments() + "' after processing the command '" + failed.name() + "'");
         if (failed.lackedMemory() || (membership.isMember() && !failed.isMessage())) {
             applyError = new ApplyError(failed.describe(), kind);
         } else if (!failed.isMessage() && !mayComeFromLocalWrites(failed)) {

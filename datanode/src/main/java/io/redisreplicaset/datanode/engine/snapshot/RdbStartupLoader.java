@@ -77,8 +77,8 @@ public final class RdbStartupLoader implements EventLoopTask {
     }
 
     private void exitWithError(String why) {
-// The event loop runs once more before the exit. A SAVE must not replace the file with the partial data.
-dataset.state().beginLoading();
+        // The event loop runs once more before the exit. A SAVE must not replace the file with the partial data.
+        dataset.state().beginLoading();
         env.log().warning(why);
         exit.exit(1);
     }
@@ -132,7 +132,8 @@ dataset.state().beginLoading();
                     exitWithError("Fatal error loading the DB: " + present.load.failure() + ". Exiting.");
                 } else {
                     exitWithError("Internal error in RDB " + present.reader.path() + ", " + present.load.failure()
-                            + ". Restore a truncated or damaged file from a backup; `rrs-node --check` lists unsupported keys" + ". Terminating server after rdb file reading failure.");
+                            + ". Restore a truncated or damaged file from a backup; `rrs-node --check` lists unsupported keys"
+                            + ". Terminating server after rdb file reading failure.");
                 }
             }
         }

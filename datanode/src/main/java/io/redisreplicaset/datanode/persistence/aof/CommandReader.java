@@ -142,7 +142,9 @@ public final class CommandReader {
             return parser.parse(buffer, at, end);
         } catch (RespProtocolException broken) {
             throw new AofFormatException(
-                    offset + divertedBytes + parser.parsedBytes(), "a command", "a protocol error (" + broken.getMessage() + ")");
+                    offset + divertedBytes + parser.parsedBytes(),
+                    "a command",
+                    "a protocol error (" + broken.getMessage() + ")");
         }
     }
 

@@ -176,7 +176,7 @@ final class ExpiringHashFormat {
                 return Token.STRING;
             }
             // Valkey allows later times than Redis, whose limit lies in the year 10889.
-emitExpiry(in.number() == -1 ? HashValue.NO_TTL : Math.min(in.number(), LATEST), sink, in);
+            emitExpiry(in.number() == -1 ? HashValue.NO_TTL : Math.min(in.number(), LATEST), sink, in);
             return nextField();
         }
 

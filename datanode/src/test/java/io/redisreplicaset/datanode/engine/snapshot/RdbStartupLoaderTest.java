@@ -149,9 +149,12 @@ final class RdbStartupLoaderTest {
         assertThat(node.logged.getLast()).contains("expected checksum ").contains("CRC error");
     }
 
-@Test void a_partly_loaded_file_is_not_served_while_the_process_exits() throws IOException {
- Files.write(disk.file(), Arrays.copyOf(snapshot, snapshot.length / 2)); load();
- assertThat(node.core.dataset().state().isLoading()).isTrue(); }
+    @Test
+    void a_partly_loaded_file_is_not_served_while_the_process_exits() throws IOException {
+        Files.write(disk.file(), Arrays.copyOf(snapshot, snapshot.length / 2));
+        load();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
+    }
 
     @Test
     void an_empty_file_ends_the_process() throws IOException {

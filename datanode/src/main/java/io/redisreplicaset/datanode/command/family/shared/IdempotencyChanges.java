@@ -41,7 +41,10 @@ public final class IdempotencyChanges {
             throw ErrorReply.noSuchKey();
         }
         // The dispatcher does this only for write commands, which REPLCONF is not.
- if (!in.node().keyspace().prepare(record.size(), 1)) { throw ErrorReply.memoryRefused(); } reserve(in, record);
+        if (!in.node().keyspace().prepare(record.size(), 1)) {
+            throw ErrorReply.memoryRefused();
+        }
+        reserve(in, record);
         apply(in, stream, record);
     }
 
