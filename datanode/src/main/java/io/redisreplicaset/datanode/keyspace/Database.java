@@ -31,6 +31,7 @@ public final class Database {
     private final ExpiryIndex expiringHashes;
     private LinearHashTable table;
     private int locallyExpiring;
+    private boolean hasRemovedKeys;
 
     Database(int index, KeyspaceParts parts, Databases databases) {
         this.index = index;
@@ -51,6 +52,7 @@ public final class Database {
     /// @param itsLocallyExpiring how many of the new keys a writable replica must expire itself
     void refresh(Databases databases, int itsLocallyExpiring) {
         locallyExpiring = itsLocallyExpiring;
+        hasRemovedKeys = false;
         table = databases.table(index);
         expiring.refresh(databases.expiring(index));
         expiringHashes.refresh(databases.expiringHashes(index));
@@ -62,6 +64,16 @@ public final class Database {
 
     public long size() {
         return table.size();
+    }
+
+    /// The number of keys that the hash table holds without growing.
+    public long capacity() {
+        return table.capacity();
+    }
+
+    /// Whether the database has held a key since the last flush, swap or load.
+    public boolean isUsed() {
+        return size() > 0 || hasRemovedKeys;
     }
 
     /// The number of keys with a TTL.
@@ -353,6 +365,7 @@ public final class Database {
     private void unlink(StoredKey key) {
         int hash = key.hash(hashing);
         table.remove(hash, table.slotOf(hash, key.record()));
+        hasRemovedKeys = true;
         if (key.hasExpiry()) {
             expiring.remove(expiring.positionOf(key.record()));
         }

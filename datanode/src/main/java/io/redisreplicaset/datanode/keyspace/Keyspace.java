@@ -131,8 +131,8 @@ public final class Keyspace {
         long removed = database.size();
         if (removed > 0) {
             lazyFree.add(contents.empty(database.index()));
-            database.refresh(contents, 0);
         }
+        database.refresh(contents, 0);
         return removed;
     }
 

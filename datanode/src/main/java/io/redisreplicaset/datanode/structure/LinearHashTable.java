@@ -71,6 +71,11 @@ public final class LinearHashTable {
         return Buckets.records(memory, header);
     }
 
+    /// The number of entries that the table holds without growing.
+    public long capacity() {
+        return (long) buckets() * FULL;
+    }
+
     int buckets() {
         return Buckets.count(memory, header);
     }
@@ -146,7 +151,7 @@ public final class LinearHashTable {
     public void add(int hash, int record) {
         BucketChain.add(memory, bucketOf(hash), tag(hash), record);
         resize(1);
-        if (size() > (long) buckets() * FULL) {
+        if (size() > capacity()) {
             split();
         }
     }
@@ -190,7 +195,7 @@ public final class LinearHashTable {
                 return true;
             }
         }
-        return (long) buckets() * FULL >= records;
+        return capacity() >= records;
     }
 
     /// Removes surplus buckets after [#reserve] was called with too high an estimate. Picking a random entry is

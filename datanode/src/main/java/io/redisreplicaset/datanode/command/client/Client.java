@@ -42,6 +42,7 @@ public final class Client {
     private int protocol = 2;
     private User user = User.SUPERUSER;
     private boolean isAuthenticated;
+    private boolean wasAuthenticated;
     private @Nullable LoginChallenge challenge;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
@@ -183,12 +184,18 @@ public final class Client {
 
     /// Resets to the initial state: the `default` user, authenticated only if that user needs no password.
     public void anonymous(User defaultUser) {
+        wasAuthenticated |= isAuthenticated;
         user = defaultUser;
         isAuthenticated = defaultUser.needsNoAuth();
     }
 
     public boolean isAuthenticated() {
         return isAuthenticated;
+    }
+
+    /// Whether the client is authenticated, or was before a RESET.
+    public boolean hasEverAuthenticated() {
+        return isAuthenticated || wasAuthenticated;
     }
 
     /// Stores the challenge that the client must answer to authenticate as an internal user.
@@ -429,6 +436,12 @@ public final class Client {
     /// The size of this client's replies that are delayed until enough replicas have acknowledged the writes.
     public long heldBytes() {
         return heldBytes;
+    }
+
+    /// The part of [#heldBytes] that does not count towards the client's limits. Held replies are bounded by
+    /// delaying the client's next requests, but nothing bounds the messages that are pushed to it.
+    public long exemptHeldBytes() {
+        return receivesPushes() ? 0 : heldBytes;
     }
 
     public void addHeldBytes(long bytes) {

@@ -11,6 +11,7 @@ public final class ClientRegistry {
     private final Map<Long, Client> byId = new LinkedHashMap<>();
     private final QueryBufferBudget queryBufferBudget;
     private long nextId = 1;
+    private boolean limitsSmallOutput;
 
     /// @param heapHas tests whether a given number of heap bytes is free for requests
     public ClientRegistry(LongPredicate heapHas) {
@@ -20,6 +21,15 @@ public final class ClientRegistry {
     /// The heap budget for the pending requests of all clients.
     public QueryBufferBudget queryBufferBudget() {
         return queryBufferBudget;
+    }
+
+    /// Whether output buffer limits apply from the first byte, for DEBUG CLIENT-ENFORCE-REPLY-LIST.
+    public boolean limitsSmallOutput() {
+        return limitsSmallOutput;
+    }
+
+    public void limitsSmallOutput(boolean wanted) {
+        limitsSmallOutput = wanted;
     }
 
     public long newId() {

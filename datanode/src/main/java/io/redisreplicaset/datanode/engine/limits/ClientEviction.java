@@ -52,7 +52,7 @@ public final class ClientEviction implements MemoryPressure.Clients {
         }
         use.recountClients();
         long total =
-                clients.all().stream().mapToLong(ClientEviction::bufferedBytes).sum();
+                clients.all().stream().mapToLong(ClientEviction::chargedBytes).sum();
         if (total > max) {
             evict(total - max);
         }
@@ -61,14 +61,14 @@ public final class ClientEviction implements MemoryPressure.Clients {
     private void evict(long excessBytes) {
         List<Client> largestFirst = clients.all().stream()
                 .filter(ClientEviction::isEvictable)
-                .sorted(Comparator.comparingLong(ClientEviction::bufferedBytes).reversed())
+                .sorted(Comparator.comparingLong(ClientEviction::chargedBytes).reversed())
                 .toList();
         long freed = 0;
         for (Client client : largestFirst) {
             if (freed >= excessBytes) {
                 return;
             }
-            freed += bufferedBytes(client);
+            freed += chargedBytes(client);
             env.log()
                     .notice("Evicting client: "
                             + ClientLine.of(client, env.clock().unixMillis()));
@@ -113,6 +113,11 @@ public final class ClientEviction implements MemoryPressure.Clients {
         return client.countedBytes() + client.connection().sharedOutputBytes();
     }
 
+    /// The bytes that count towards `maxmemory-clients`. A slow replica or disk is no reason to evict a client.
+    private static long chargedBytes(Client client) {
+        return Math.max(0, bufferedBytes(client) - client.exemptHeldBytes());
+    }
+
     private static long bytesOf(Client client) {
         return bufferedBytes(client)
                 + (client.blockReason() instanceof BlockReason.Postponed wait
@@ -132,6 +137,6 @@ public final class ClientEviction implements MemoryPressure.Clients {
         return client.kind() == Client.Kind.NORMAL
                 && !client.isNoEvict()
                 && !client.isControl()
-                && bufferedBytes(client) > 0;
+                && chargedBytes(client) > 0;
     }
 }

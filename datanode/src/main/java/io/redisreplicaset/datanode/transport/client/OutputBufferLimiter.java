@@ -6,7 +6,8 @@ import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.engine.Engine;
 import org.jspecify.annotations.Nullable;
 
-/// Enforces `client-output-buffer-limit` by disconnecting the client.
+/// Enforces `client-output-buffer-limit` by disconnecting the client. A client that has yet to authenticate is
+/// disconnected at [#CHECK_FROM_BYTES], so that it cannot fill the memory with error replies.
 ///
 /// Some output is held back until enough replicas have acknowledged a write. Held push messages, such as Pub/Sub, count
 /// towards the limit. Held replies do not, because the client's next requests are delayed instead.
@@ -24,18 +25,28 @@ final class OutputBufferLimiter {
 
     /// Checks the limits. Called after each write and periodically, because a soft limit can expire without new output.
     void check(ClientSession session, @Nullable Client client) {
-        long pending = session.pendingBytes() + (client != null && client.receivesPushes() ? client.heldBytes() : 0);
-        if (client == null || client.isReplica() || pending < CHECK_FROM_BYTES) {
+        long pending = session.pendingBytes() + (client == null ? 0 : client.heldBytes() - client.exemptHeldBytes());
+        if (client == null || client.isReplica() || pending < checkFromBytes()) {
             isAboveSoft = false;
             return;
         }
         OutputLimits.Limit limit = client.outputLimit(engine.settings().get(Directives.OUTPUT_LIMITS));
-        if (isOver(limit, pending)) {
+        if (hasYetToAuthenticate(client) || isOver(limit, pending)) {
             engine.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
                     + " scheduled to be closed ASAP for overcoming of output buffer limits.");
             engine.stats().outputLimitDisconnections += session.isClosing() ? 0 : 1;
             session.abort();
         }
+    }
+
+    private long checkFromBytes() {
+        return engine.clients().limitsSmallOutput() ? 1 : CHECK_FROM_BYTES;
+    }
+
+    private boolean hasYetToAuthenticate(Client client) {
+        return !client.hasEverAuthenticated()
+                && client.isOrdinary()
+                && engine.access().needsLogin();
     }
 
     private boolean isOver(OutputLimits.Limit limit, long pending) {

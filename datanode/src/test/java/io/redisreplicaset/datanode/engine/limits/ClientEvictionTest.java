@@ -115,4 +115,30 @@ final class ClientEvictionTest {
         assertThat(reader.isDisconnected()).isTrue();
         assertThat(other.isDisconnected()).isFalse();
     }
+
+    @Test
+    void replies_that_wait_for_a_quorum_do_not_count() {
+        ClientUnderTest reader = node.client();
+        other.send("SETRANGE large " + 5 * MB + " x");
+        node.core.writePath().replyGate().timeoutMillis(10_000);
+        node.core.writePath().replyGate().on(true);
+
+        assertThat(reader.send("GET large")).isEmpty();
+        node.advanceTime(200);
+
+        assertThat(reader.isDisconnected()).isFalse();
+    }
+
+    @Test
+    void messages_that_wait_for_a_quorum_count() {
+        ClientUnderTest subscriber = node.client();
+        subscriber.send("SUBSCRIBE news");
+        node.core.writePath().replyGate().timeoutMillis(10_000);
+        node.core.writePath().replyGate().on(true);
+
+        other.send("PUBLISH news " + "x".repeat(5 * MB));
+        node.advanceTime(200);
+
+        assertThat(subscriber.isDisconnected()).isTrue();
+    }
 }

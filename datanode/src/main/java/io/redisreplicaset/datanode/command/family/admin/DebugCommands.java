@@ -26,7 +26,7 @@ import java.util.List;
 
 /// DEBUG: inspection and fault injection. Disabled unless `enable-debug-command` allows it.
 ///
-/// Subcommands for Redis's internal structures (STRUCTSIZE, SDSLEN, LISTPACK, QUICKLIST, HTSTATS, MALLCTL, REPLYBUFFER,
+/// Subcommands for Redis's internal structures (STRUCTSIZE, SDSLEN, LISTPACK, QUICKLIST, MALLCTL, REPLYBUFFER,
 /// CLIENT-EVICTION) are omitted because this server's structures differ. RESTART and CRASH-AND-RECOVER are omitted
 /// because a supervisor starts this process.
 final class DebugCommands {
@@ -78,6 +78,11 @@ final class DebugCommands {
                 in.reply().simple(DatasetDigest.ofAll(in.node().keyspace().reader()));
             case "digest-value" -> digestValues(in);
             case "object" -> object(in);
+            case "htstats" -> tableStats(in);
+            case "client-enforce-reply-list" -> {
+                in.node().clients().limitsSmallOutput(flag(in));
+                in.reply().ok();
+            }
             case "populate" -> populate(in);
             case "protocol" -> DebugProtocol.reply(in);
             case "reload" -> reload(in);
@@ -188,6 +193,20 @@ final class DebugCommands {
                         + " lru_seconds_idle:" + in.node().keyspace().access().idleSeconds(key.accessClock()));
     }
 
+    /// DEBUG HTSTATS. The section for TTLs is empty, because they are not kept in a hash table.
+    private static void tableStats(Invocation in) {
+        require(in, 3);
+        long index = in.longArgument(2, 0, in.node().keyspace().databaseCount() - 1, "ERR Out of range database");
+        Database database = in.node().keyspace().database((int) index);
+        in.reply().verbatim("txt", """
+                [Dictionary HT]
+                Hash table 0 stats (main hash table):
+                 table size: %s
+                 number of elements: %s
+                [Expires HT]
+                """.formatted(database.capacity(), database.size()));
+    }
+
     private static void populate(Invocation in) {
         require(in, 3);
         long count = in.longArgument(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
@@ -280,6 +299,8 @@ final class DebugCommands {
                     End the process at once, as a crash would.
                 CHANGE-REPL-ID
                     Generate a new replication id, so that no replica can do a partial sync.
+                CLIENT-ENFORCE-REPLY-LIST <0|1>
+                    Apply output buffer limits from the first byte (1) or from 16 KiB (0).
                 CONFIG-REWRITE-FORCE-ALL
                     CONFIG REWRITE, including settings that have their default values.
                 DIGEST
@@ -290,6 +311,8 @@ final class DebugCommands {
                     Reply with this text as an error.
                 FAIL-SAVE
                     Make the running RDB save or AOF rewrite fail.
+                HTSTATS <dbid>
+                    Show how many keys a database has, and how many fit before its hash table grows.
                 LOADAOF
                     Drop the data and read it again from the append-only file.
                 LOG <message>

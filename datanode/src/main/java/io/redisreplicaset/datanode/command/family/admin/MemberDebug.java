@@ -40,6 +40,7 @@ final class MemberDebug {
             case "set-skip-checksum-validation" ->
                 requireOff(in, "the master would accept payloads that its replicas refuse");
             case "pause-cron" -> requireOff(in, "the node would neither reconnect to its master nor shut down");
+            case "client-enforce-reply-list" -> requireOff(in, "the operator and other members could not log in");
             case "aof-flush-sleep" -> requireOff(in, "writes would wait for the AOF without limit");
             case "set-disable-deny-scripts" -> requireOff(in, "scripts could change data without the checks of DEBUG");
             default -> {}

@@ -44,7 +44,7 @@ final class MemoryStats {
 
     private void data(MemoryUsage memoryUsage, Keyspace keyspace) {
         for (Database database : keyspace.databases()) {
-            if (database.size() > 0) {
+            if (database.isUsed()) {
                 pairs++;
                 reply.bulk("db." + database.index());
                 reply.map(3);

@@ -23,28 +23,26 @@ import org.jspecify.annotations.Nullable;
 
 /// GEOSEARCH, GEOSEARCHSTORE and the deprecated GEORADIUS commands.
 final class GeoSearchCommands {
+    /// The arguments that GEOSEARCH and GEOSEARCHSTORE share. `from` is optional because a polygon has no centre.
+    private static final String SEARCH_ARGUMENTS = """
+            [from(FROMMEMBER=member|FROMLONLAT=fromlonlat(longitude:double latitude:double))]
+            by(circle(BYRADIUS=radius:double unit(M|KM|FT|MI))|
+            box(BYBOX=width:double height:double unit(M|KM|FT|MI))|
+            polygon(BYPOLYGON=num-vertices:integer vertices(longitude:double latitude:double)...))
+            [order(ASC|DESC)] [count-block(COUNT=count:integer [ANY])]
+            """;
+
     private GeoSearchCommands() {}
 
     static void register(CommandTable table) {
-        table.add(define(CommandGroup.GEO, "geosearch", -7, "6.2.0", "Finds the members inside a circle or a box.")
-                .arguments("""
-                        key from(FROMMEMBER=member|FROMLONLAT=fromlonlat(longitude:double latitude:double))
-                        by(circle(BYRADIUS=radius:double unit(M|KM|FT|MI))|box(BYBOX=width:double
-                        height:double unit(M|KM|FT|MI))) [order(ASC|DESC)] [count-block(COUNT=count:integer
-                        [ANY])] [WITHCOORD] [WITHDIST] [WITHHASH]
-                        """)
+        table.add(define(CommandGroup.GEO, "geosearch", -7, "6.2.0", "Finds the members in a circle, box or polygon.")
+                .arguments("key " + SEARCH_ARGUMENTS + "[WITHCOORD] [WITHDIST] [WITHHASH]")
                 .complexity("O(N+log(M))")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> search(in, 1, GeoQuery.Kind.BY_OPTIONS, false)));
         table.add(define(CommandGroup.GEO, "geosearchstore", -8, "6.2.0", "Stores the result of a GEOSEARCH in a key.")
-                .arguments("""
-                        destination:key source:key1 from(FROMMEMBER=member|
-                        FROMLONLAT=fromlonlat(longitude:double latitude:double))
-                        by(circle(BYRADIUS=radius:double unit(M|KM|FT|MI))|box(BYBOX=width:double
-                        height:double unit(M|KM|FT|MI))) [order(ASC|DESC)] [count-block(COUNT=count:integer
-                        [ANY])] [STOREDIST]
-                        """)
+                .arguments("destination:key source:key1 " + SEARCH_ARGUMENTS + "[STOREDIST]")
                 .complexity("O(N+log(M))")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)

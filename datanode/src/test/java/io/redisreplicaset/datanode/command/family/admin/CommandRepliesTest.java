@@ -69,4 +69,11 @@ final class CommandRepliesTest {
     void a_command_is_documented_once_however_often_it_is_named() {
         assertThat(client.send("COMMAND DOCS set SET set")).isEqualTo(client.send("COMMAND DOCS set"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"geosearch", "geosearchstore"})
+    void a_polygon_search_is_documented_and_needs_no_centre(String command) {
+        assertThat(client.send("COMMAND DOCS " + command))
+                .contains("\"token\", \"BYPOLYGON\"", "\"from\", \"type\", \"oneof\", \"flags\", [+optional]");
+    }
 }

@@ -66,4 +66,14 @@ final class DebugCommandsTest {
         EngineUnderTest again = new EngineUnderTest(lines.toArray(String[]::new));
         assertThat(again.client().send("CONFIG GET *")).isEqualTo(client.send("CONFIG GET *"));
     }
+
+    @Test
+    void htstats_gives_the_number_of_keys_at_which_the_table_grows() {
+        client.send("DEBUG POPULATE 800");
+        assertThat(client.send("DEBUG HTSTATS 0")).contains("table size: 800", "number of elements: 800");
+
+        client.send("SET another key");
+        assertThat(client.send("DEBUG HTSTATS 0")).contains("table size: 808", "number of elements: 801");
+        assertThat(client.send("DEBUG HTSTATS 16")).isEqualTo("-ERR Out of range database");
+    }
 }

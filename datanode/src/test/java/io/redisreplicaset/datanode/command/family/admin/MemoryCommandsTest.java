@@ -89,4 +89,13 @@ final class MemoryCommandsTest {
         client.send("CONFIG RESETSTAT");
         assertThat(client.send("INFO memory")).contains("lazyfreed_objects:0");
     }
+
+    @Test
+    void stats_list_an_emptied_database_until_it_is_flushed() {
+        client.sendPipeline("SET a 1", "DEL a");
+        assertThat(client.send("MEMORY STATS")).contains("db.0");
+
+        client.send("FLUSHALL");
+        assertThat(client.send("MEMORY STATS")).doesNotContain("db.0");
+    }
 }
