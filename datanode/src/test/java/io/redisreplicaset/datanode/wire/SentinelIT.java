@@ -151,6 +151,7 @@ final class SentinelIT {
             assertThat(wire.callText("HELLO", "3", "AUTH", "default", PASSWORD)).contains("mode, sentinel");
             assertThat(wire.callText("SET", "key", "value")).contains("unknown command");
             assertThat(wire.callText("COMMAND", "DOCS")).contains("sentinel|ckquorum");
+            assertThat(wire.callText("COMMAND", "LIST")).doesNotContain("client|capa", "client|import-source");
             assertThat(wire.callText("CLIENT", "SETINFO", "LIB-NAME", "test")).contains("OK");
             wire.send("SHUTDOWN", "SAVE");
             sentinel.awaitExit();

@@ -66,7 +66,7 @@ public final class SentinelCommands {
                 .table(ofNode)
                 .add(named(ofNode, "acl"))
                 .add(like(ofNode, "shutdown").flags(ADMIN).runs(SentinelCommands::shutdown));
-        named(table, "client").removeSubcommands("no-touch"::equals);
+        named(table, "client").removeSubcommands(Set.of("no-touch", "capa", "import-source")::contains);
         return table;
     }
 
