@@ -38,6 +38,8 @@ final class RaceScenario {
             }
             view = memory.beginSnapshot(Long.MAX_VALUE);
             begun = round;
+            // On a shared CPU, the reader would otherwise start only after all the writes.
+            Thread.yield();
             for (int block : order) {
                 for (int i = 0; i < CopyOnWriteBlocks.SIZE; i += STEP) {
                     long at = start + (long) block * CopyOnWriteBlocks.SIZE + i;

@@ -37,6 +37,9 @@ final class SnapshotProtocolIT {
     /// The maximum number of runs to detect a mutation. Mutations that do not depend on timing fail the first run.
     private static final int RUNS = 200;
 
+    /// Lets the other thread run inside a mutation's race window, even if both threads share one CPU.
+    private static final String PREEMPT = "java.util.concurrent.locks.LockSupport.parkNanos(100_000);";
+
     /// A mutation: one source line of the copy-on-write protocol and its replacement.
     record Mutation(String what, ProtocolTrial trial, String file, String line, String instead) {
         @Override
@@ -59,6 +62,7 @@ final class SnapshotProtocolIT {
                         "CopyOnWriteBlocks.java",
                         "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);",
                         "ENTRY.setOpaque(directory, block << 3, (long) running << NUMBER_SHIFT | image);"
+                                + PREEMPT
                                 + "MemorySegment.copy(data, block << SHIFT, data, (long) image << SHIFT, SIZE);"),
                 new Mutation(
                         "a view does not look for images",
@@ -73,6 +77,7 @@ final class SnapshotProtocolIT {
                         "MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);\n"
                                 + "            long image = imageOf(at);",
                         "long image = imageOf(at);\n"
+                                + PREEMPT
                                 + "            MemorySegment.copy(data, ValueLayout.JAVA_BYTE, at, to, filled, part);"),
                 new Mutation(
                         "images of an older snapshot count for this one",
