@@ -11,7 +11,7 @@ import io.redisreplicaset.datanode.value.StreamId;
 ///     duration, maximum size, producers, ( name, messages, ( message id, entry id )… )…, added, duplicates
 /// ```
 final class StreamProducersRecord implements RdbRecord {
-    /// What Redis writes, with its default settings, for a stream that has never used the feature.
+    /// The header that Redis saves, with its default settings, for a stream that has never used IDMP.
     private static final IdempotencyHeader UNUSED = new IdempotencyHeader(100, 100, 0, 0);
 
     private enum Part {
