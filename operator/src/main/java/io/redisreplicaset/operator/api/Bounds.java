@@ -8,6 +8,11 @@ public final class Bounds {
     /// labels, and leaves space for suffixes that later releases may add.
     public static final int SET_NAME_CHARS = 50;
 
+    /// The maximum length of a RedisShardedSet's name, which keeps `<name>-s63` a valid replica set name.
+    public static final int SHARDED_SET_NAME_CHARS = SET_NAME_CHARS - 4;
+
+    public static final int MAX_SHARDS = 64;
+
     public static final int MIN_REPLICAS = 1;
     public static final int MAX_REPLICAS = 9;
 

@@ -3,12 +3,15 @@ package io.redisreplicaset.operator.api;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The result of parsing a `RedisReplicaSet` YAML file without an API server.
+/// The result of parsing a `RedisReplicaSet` or `RedisShardedSet` YAML file without an API server.
 ///
 /// Rejects everything that `kubectl apply` would reject, and also unknown fields, which are probably typos.
 public sealed interface Manifest {
     /// A valid manifest, with defaults applied.
     record Accepted(RedisReplicaSet set) implements Manifest {}
+
+    /// A valid manifest of a `RedisShardedSet`, with defaults applied.
+    record Sharded(RedisShardedSet set) implements Manifest {}
 
     /// An invalid manifest, with at least one validation error.
     record Refused(List<Problem> problems) implements Manifest {
@@ -17,7 +20,7 @@ public sealed interface Manifest {
         }
     }
 
-    /// Parses YAML or JSON text that has exactly one `RedisReplicaSet` among its documents and list items.
+    /// Parses YAML or JSON text that has exactly one set, of either kind, among its documents and list items.
     static Manifest read(String yaml) {
         return read(yaml, _ -> {});
     }

@@ -36,7 +36,7 @@ final class ManifestReader {
     /// A file's only object is returned whatever its kind, so that validation names the wrong fields.
     private static JsonNode onlySet(List<JsonNode> objects) throws ManifestException {
         List<JsonNode> sets =
-                objects.stream().filter(object -> kind(object).equals(KIND)).toList();
+                objects.stream().filter(object -> kind(object).equals(KIND) || isSharded(object)).toList();
         List<JsonNode> candidates = sets.isEmpty() ? objects : sets;
         if (candidates.size() == 1 && candidates.getFirst().isObject()) {
             return candidates.getFirst();
@@ -69,12 +69,35 @@ final class ManifestReader {
             problems.add(new Problem("the file", "a kind in every document", "a document without one"));
         }
         expect(document, "apiVersion", API_VERSION);
-        expect(document, "kind", KIND);
+        if (!isSharded(document)) {
+            expect(document, "kind", KIND);
+        }
         document.fieldNames().forEachRemaining(field -> {
             if (!FIELDS.contains(field)) {
                 problems.add(new Problem(field, "one of apiVersion, kind, metadata, spec", "an unknown field"));
             }
         });
+        return isSharded(document) ? shardedSet(document) : replicaSet(document);
+    }
+
+    private static boolean isSharded(JsonNode object) {
+        return kind(object).equals(RedisShardedSet.KIND);
+    }
+
+    private Manifest shardedSet(JsonNode document) {
+        RedisShardedSet set = new RedisShardedSet();
+        set.setMetadata(metadata(document.path("metadata")));
+        JsonNode spec = document.path("spec");
+        try {
+            set.setSpec(SpecReader.readSharded(spec));
+            problems.addAll(ShardedSetRules.problems(set, null));
+        } catch (ManifestException unreadable) {
+            problems.add(unreadable.problem());
+        }
+        return problems.isEmpty() ? new Manifest.Sharded(set) : new Manifest.Refused(problems);
+    }
+
+    private Manifest replicaSet(JsonNode document) {
         RedisReplicaSet set = new RedisReplicaSet();
         set.setMetadata(metadata(document.path("metadata")));
         problems.addAll(SpecRules.existingNameProblems(set.getMetadata().getName()));

@@ -216,7 +216,7 @@ public record RedisReplicaSetStatus(
     }
 
     /// A condition type from a newer release deserializes as null. This release ignores such conditions.
-    private static boolean typeIsKnown(@Nullable SetCondition condition) {
+    static boolean typeIsKnown(@Nullable SetCondition condition) {
         ConditionType type = condition == null ? null : condition.type();
         return type != null;
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -58,7 +59,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
     @Override
     public RedisReplicaSetSpec deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         JsonNode written = parser.readValueAsTree();
-        return read(written, UnknownField.IGNORE);
+        boolean isStrict = context.getAttribute(UnknownField.class) == UnknownField.REFUSE;
+        return read(written, isStrict ? UnknownField.REFUSE : UnknownField.IGNORE);
     }
 
     @Override
@@ -84,6 +86,25 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
         } catch (JsonProcessingException e) {
             return unreadable(
                     JacksonProblem.of("spec", e, written), fields.path("paused").booleanValue());
+        }
+    }
+
+    /// Reads the spec of a sharded set in a manifest file. Errors in its template are left in `unreadable`.
+    static RedisShardedSetSpec readSharded(JsonNode written) throws ManifestException {
+        if (!written.isObject()) {
+            throw new ManifestException("spec", "a map", JacksonProblem.shown(written));
+        }
+        try {
+            return STRICT.rebuild()
+                    .removeMixIn(RedisReplicaSetSpec.class)
+                    .addMixIn(RedisShardedSetSpec.class, RefusesUnknownFields.class)
+                    .build()
+                    .reader()
+                    .withAttribute(UnknownField.class, UnknownField.REFUSE)
+                    .treeToValue(written, RedisShardedSetSpec.class);
+        } catch (JsonProcessingException e) {
+            Problem problem = JacksonProblem.of("spec", e, written);
+            throw new ManifestException(problem.field(), problem.wanted(), problem.got());
         }
     }
 
@@ -160,4 +181,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
     /// Mix-in that disables the spec's `@JsonDeserialize`, which would recurse into this class.
     @JsonDeserialize(using = JsonDeserializer.None.class)
     private interface ReadByItsComponents {}
+
+    /// Mix-in that overrides the `ignoreUnknown` of a sharded set's spec.
+    @JsonIgnoreProperties
+    private interface RefusesUnknownFields {}
 }

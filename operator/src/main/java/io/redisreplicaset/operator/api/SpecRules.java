@@ -26,6 +26,9 @@ public final class SpecRules {
         boolean hasStarted = set.getStatus().epoch() > 0;
         List<Problem> all = new ArrayList<>(hasStarted ? existingNameProblems(name) : nameProblems(name));
         all.addAll(problems(set.getSpec(), old));
+        if (old != null && old.shard() == null && set.getSpec().shard() != null && !belongsToShardedSet(set)) {
+            all.add(new Problem("spec.shard", "nothing (name this set in spec.adopt of a RedisShardedSet)", "a shard"));
+        }
         return List.copyOf(all);
     }
 
@@ -44,6 +47,7 @@ public final class SpecRules {
         rules.problems.addAll(AuthRules.problems(spec.auth()));
         rules.resources(spec.resources());
         rules.scheduling(spec);
+        rules.shard(spec.shard());
         new BackupRules(rules).check(spec, old);
         new MetadataRules(rules).check(spec);
         new UpkeepRules(rules).check(spec);
@@ -184,7 +188,26 @@ public final class SpecRules {
         }
     }
 
+    private static boolean belongsToShardedSet(RedisReplicaSet set) {
+        return set.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> RedisShardedSet.KIND.equals(owner.getKind()));
+    }
+
+    private void shard(@Nullable ShardSpec shard) {
+        if (shard == null) {
+            return;
+        }
+        if (!ShardedSetRules.isValidName(shard.of())) {
+            problem("spec.shard.of", "the name of a RedisShardedSet", Objects.toString(shard.of(), "nothing"));
+        }
+        range("spec.shard.index", shard.index(), 0, Bounds.MAX_SHARDS - 1);
+    }
+
     private void changes(RedisReplicaSetSpec spec, RedisReplicaSetSpec old) {
+        ShardSpec shard = old.shard();
+        if (shard != null && !shard.equals(spec.shard())) {
+            problem("spec.shard", "shard " + shard.index() + " of " + shard.of() + " as before", "a change");
+        }
         if (old.hibernated() && spec.replicas() < old.replicas()) {
             problem(
                     "spec.replicas",

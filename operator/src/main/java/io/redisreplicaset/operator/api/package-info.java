@@ -60,6 +60,9 @@
 /// | `SetName`, `LabelSyntax`, `QuantitySyntax` | syntax of names, labels and quantities |
 /// | `Absent`, `CelList` | defaults omitted collections to empty; lists from the CRD's CEL rules |
 /// | `AuthRules` | validation of `spec.auth` |
+/// | [RedisShardedSet], [RedisShardedSetSpec], [ShardSpec] | the resource for cluster mode; its spec; `spec.shard` |
+/// | [RedisShardedSetStatus], [ShardStatus], [MigrationStatus] | its status; one shard; one slot migration |
+/// | [ShardedSetRules], `TemplateRestriction` | its validation; the fields that its template may not use |
 @NullMarked
 package io.redisreplicaset.operator.api;
 

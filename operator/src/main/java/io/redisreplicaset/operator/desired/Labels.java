@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.desired;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.ShardSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -18,6 +19,9 @@ public final class Labels {
 
     /// Label on a PVC that was replaced and is no longer used by its data node. The value is the reason.
     public static final String REPLACED = RedisReplicaSet.GROUP + "/replaced";
+
+    /// Label with the name of a sharded set, on its own objects and on the sets, pods and PVCs of its shards.
+    public static final String SHARDED_SET = RedisReplicaSet.GROUP + "/sharded-set";
 
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     public static final String OPERATOR = "redisreplicaset-operator";
@@ -66,5 +70,24 @@ public final class Labels {
     /// Returns the label selector of the replica set's pods as a string, for `status.selector`.
     public static String selectorText(String set) {
         return SET + "=" + set;
+    }
+
+    /// The labels of the objects that a sharded set owns.
+    public static Map<String, String> ofShardedSet(String shardedSet) {
+        Map<String, String> labels = ofSet(shardedSet);
+        labels.remove(SET);
+        labels.put(SHARDED_SET, shardedSet);
+        return labels;
+    }
+
+    /// The label that the pods and PVCs of all shards share. Empty for a replica set that is not a shard.
+    static Map<String, String> ofShard(RedisReplicaSet set) {
+        ShardSpec shard = set.getSpec().shard();
+        return shard == null ? Map.of() : Map.of(SHARDED_SET, shard.of());
+    }
+
+    /// Returns a sharded set's `status.selector`. It selects one pod per shard, as an autoscaler expects.
+    public static String mastersSelectorText(String shardedSet) {
+        return SHARDED_SET + "=" + shardedSet + "," + ROLE + "=" + NodeRole.MASTER.word();
     }
 }

@@ -1,9 +1,11 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.util.Map;
 
 /// Builds an object's name, namespace, owner reference and labels. The result includes `spec.inheritedMetadata`, so
@@ -24,7 +26,16 @@ final class Metadata {
                 .addToLabels(labels);
     }
 
-    static OwnerReference owner(RedisReplicaSet set) {
+    /// Metadata for an object that is garbage-collected with the sharded set.
+    static ObjectMetaBuilder owned(RedisShardedSet set, String name) {
+        return UserMetadata.inherited(set.getSpec().template())
+                .withName(name)
+                .withNamespace(set.getMetadata().getNamespace())
+                .addToLabels(Labels.ofShardedSet(set.getMetadata().getName()))
+                .withOwnerReferences(owner(set));
+    }
+
+    static OwnerReference owner(HasMetadata set) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(set.getApiVersion())
                 .withKind(set.getKind())

@@ -100,6 +100,9 @@ public final class NodeArguments {
         if (spec.busyTimeoutMillis() != FailoverSpec.DEFAULT_BUSY_TIMEOUT_MILLIS) {
             add(arguments, "replicaset-busy-timeout", String.valueOf(spec.busyTimeoutMillis()));
         }
+        if (spec.shard() != null) {
+            add(arguments, "replicaset-shard", String.valueOf(spec.shard().index()));
+        }
         // Pass only the startup-only directives. The rest of spec.config comes from a mounted file, which overrides the
         // command line.
         TreeMap<String, String> directives = new TreeMap<>(ConfigKeys.readAtStart(spec.config()));

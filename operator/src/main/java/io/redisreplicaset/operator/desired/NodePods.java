@@ -39,6 +39,7 @@ public final class NodePods {
         RedisReplicaSetSpec spec = set.getSpec();
         Map<String, String> labels = new LinkedHashMap<>(spec.podLabels());
         labels.putAll(Labels.ofNode(name, ordinal));
+        labels.putAll(Labels.ofShard(set));
         labels.put(Labels.ROLE, role.word());
         labels.put(Labels.REVISION, PodRevision.of(spec, image, tls));
         labels.put(Labels.REACHABLE, "true");

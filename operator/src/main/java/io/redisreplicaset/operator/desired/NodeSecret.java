@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 public final class NodeSecret {
     public static final String PROFILE_KEY = "profile";
 
-    private static final String PASSWORD_KEY = "password";
+    public static final String PASSWORD_KEY = "password";
     private static final String BACKUP_KEY = "backup-passwords";
 
     /// 40 alphanumeric characters give 238 bits, and need no escaping in a shell or URL.

@@ -69,6 +69,7 @@ public final class NodeVolumes {
     private static ObjectMetaBuilder metadata(RedisReplicaSet set, PvcName name) {
         String pvc = name.toString();
         Map<String, String> labels = Labels.ofNode(name.set(), name.ordinal());
+        labels.putAll(Labels.ofShard(set));
         ReclaimPolicy policy = set.getSpec().persistence().reclaimPolicy();
         ObjectMetaBuilder metadata = switch (policy) {
             case RETAIN -> Metadata.unowned(set, pvc, labels);

@@ -74,6 +74,9 @@ public final class PodRevision {
         if (spec.busyTimeoutMillis() != FailoverSpec.DEFAULT_BUSY_TIMEOUT_MILLIS) {
             fields.put("busyTimeout", String.valueOf(spec.busyTimeoutMillis()));
         }
+        if (spec.shard() != null) {
+            fields.put("shard", String.valueOf(spec.shard().index()));
+        }
         fields.put("persistence", String.valueOf(spec.persistence().enabled()));
         fields.put("grace", String.valueOf(spec.terminationGracePeriodSeconds()));
         ConfigKeys.readAtStart(spec.config()).forEach((key, value) -> fields.put("config/" + key, value));

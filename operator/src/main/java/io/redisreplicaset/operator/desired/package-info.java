@@ -37,6 +37,7 @@
 /// | `NodeMemory`, `NodeProbes` | the JVM's caps on heap and buffers; the kubelet's probes |
 /// | [MemorySizing] | the memory limit that a `maxmemory` needs, and the reverse |
 /// | [GracePeriod] | whether the termination grace period allows a final save |
+/// | [ShardSets], [ShardRollout] | the replica set of each shard; which shard gets a changed template next |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

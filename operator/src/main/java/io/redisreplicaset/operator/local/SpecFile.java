@@ -95,6 +95,7 @@ final class SpecFile {
         return switch (Manifest.read(content.text(), leftOut::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
+            case Manifest.Sharded _ -> new Reading.Refused(file + ": wanted a RedisReplicaSet, got a RedisShardedSet");
             case Manifest.Accepted(RedisReplicaSet set) -> validate(set, leftOut);
         };
     }

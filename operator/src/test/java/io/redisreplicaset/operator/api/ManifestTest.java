@@ -145,6 +145,7 @@ final class ManifestTest {
 
     private static String refusals(String yaml) {
         return switch (Manifest.read(yaml)) {
+            case Manifest.Sharded sharded -> throw new AssertionError("accepted " + sharded.set());
             case Manifest.Accepted accepted -> throw new AssertionError("accepted " + accepted.set());
             case Manifest.Refused refused ->
                 String.join(

@@ -1,0 +1,96 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Categories;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.Serial;
+
+/// The custom resource for cluster mode: 16,384 hash slots spread over replica sets, its shards.
+@Group(RedisReplicaSet.GROUP)
+@Version(RedisReplicaSet.VERSION)
+@Kind(RedisShardedSet.KIND)
+@Singular("redisshardedset")
+@Plural("redisshardedsets")
+@ShortNames("rrsharded")
+@Categories("all")
+@JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+        value = "self.metadata.name.matches('" + SetName.REGEX + "') && size(self.metadata.name) <= "
+                + Bounds.SHARDED_SET_NAME_CHARS + " && !self.metadata.name.matches('"
+                + ShardedSetRules.RESERVED_NAME_REGEX + "')",
+        message = "metadata.name is " + ShardedSetRules.VALID_NAME)
+@ValidationRule(
+        value = "!has(self.spec.adopt) || self.spec.adopt != self.metadata.name",
+        fieldPath = ".spec.adopt",
+        message = "differs from metadata.name, because each of the two has a Service of its name")
+@ValidationRule(
+        value = "oldSelf.?status.?shardCount.orValue(0) == 0"
+                + " || self.spec.?adopt.orValue('') == oldSelf.spec.?adopt.orValue('')",
+        fieldPath = ".spec.adopt",
+        message = "names the first shard, and cannot be changed once that exists")
+@ValidationRule(
+        value = RedisShardedSet.NEVER_STARTED_CEL
+                + " || self.spec.template.persistence.enabled == oldSelf.spec.template.persistence.enabled",
+        fieldPath = ".spec.template.persistence.enabled",
+        message = "persistence cannot be switched on or off once the set has started")
+@ValidationRule(
+        value = RedisShardedSet.NEVER_STARTED_CEL
+                + " || self.spec.template.?auth.?secretRef == oldSelf.spec.template.?auth.?secretRef",
+        fieldPath = ".spec.template.auth",
+        message = "the Secret of the password cannot be changed once the set has started")
+@ValidationRule(
+        value = RedisShardedSet.NEVER_STARTED_CEL + " || !oldSelf.spec.template.hibernated"
+                + " || self.spec.template.replicas >= oldSelf.spec.template.replicas",
+        fieldPath = ".spec.template.replicas",
+        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
+@ValidationRule(
+        value = RedisShardedSet.NEVER_STARTED_CEL + " || has(self.spec.template.tls) == has(oldSelf.spec.template.tls)"
+                + " || self.spec.template.?tls.?allowPlain.orValue(false)"
+                + " || oldSelf.spec.template.?tls.?allowPlain.orValue(false)",
+        fieldPath = ".spec.template.tls",
+        message = "is added or removed only with allowPlain: true, because the shards change one at a time")
+@AdditionalPrinterColumn(name = "SHARDS", jsonPath = ".spec.shards", type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(name = "READY", jsonPath = ".status.readyShards", type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(
+        name = "AGE",
+        jsonPath = ".metadata.creationTimestamp",
+        type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
+        name = "MESSAGE",
+        jsonPath = ".status.phaseReason",
+        type = AdditionalPrinterColumn.Type.STRING,
+        priority = 1)
+public final class RedisShardedSet extends CustomResource<RedisShardedSetSpec, RedisShardedSetStatus>
+        implements Namespaced {
+    public static final String KIND = "RedisShardedSet";
+
+    /// A CEL expression that is true until slots are first assigned. Until then even immutable fields may change.
+    static final String NEVER_STARTED_CEL = "oldSelf.?status.?term.orValue(0) == 0";
+
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    protected RedisShardedSetStatus initStatus() {
+        return RedisShardedSetStatus.EMPTY;
+    }
+
+    /// Returns a copy of this resource with the given status.
+    public RedisShardedSet withStatus(RedisShardedSetStatus other) {
+        RedisShardedSet copy = new RedisShardedSet();
+        copy.setMetadata(getMetadata());
+        copy.setSpec(getSpec());
+        copy.setStatus(other);
+        return copy;
+    }
+}

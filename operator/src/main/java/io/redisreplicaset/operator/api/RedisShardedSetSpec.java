@@ -1,0 +1,36 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import org.jspecify.annotations.Nullable;
+
+/// The desired state of a sharded set. [ShardedSetRules] validates it.
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RedisShardedSetSpec(
+        @JsonPropertyDescription("Number of shards. `kubectl scale` changes it, and the slots migrate online.")
+        @Required
+        @Min(1)
+        @Max(Bounds.MAX_SHARDS)
+        @SpecReplicas
+        int shards,
+
+        @JsonPropertyDescription("The RedisReplicaSet spec of every shard. A change reaches one shard at a time;"
+                + " paused and hibernated reach all at once.")
+        @Default("{}")
+        RedisReplicaSetSpec template,
+
+        @JsonPropertyDescription("A running RedisReplicaSet in this namespace that becomes the first shard, with its"
+                + " data, password and CA. The template must equal its spec at that time.")
+        @Size(min = 1, max = Bounds.SET_NAME_CHARS)
+        @Pattern(SetName.REGEX)
+        @Nullable
+        String adopt) {}

@@ -1,0 +1,67 @@
+package io.redisreplicaset.operator.api;
+
+import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.model.annotation.LabelSelector;
+import io.fabric8.kubernetes.model.annotation.StatusReplicas;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The status of a sharded set. Every update checks the resourceVersion, because slot assignment depends on `term`.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record RedisShardedSetStatus(
+        @JsonPropertyDescription("The metadata.generation that this status is based on.")
+        long observedGeneration,
+
+        @JsonPropertyDescription("Summary of the set's state. If several phases apply, the most urgent one.")
+        @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+        @Nullable
+        Phase phase,
+
+        @JsonPropertyDescription("One sentence that explains the phase.")
+        @Size(max = RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS)
+        String phaseReason,
+
+        @JsonPropertyDescription("Number of shards that exist.") @StatusReplicas
+        int shardCount,
+
+        @JsonPropertyDescription("Number of shards that are ready.")
+        int readyShards,
+
+        @JsonPropertyDescription("Label selector of the masters' pods, for the scale subresource.")
+        @Size(max = 512)
+        @LabelSelector
+        @Nullable
+        String selector,
+
+        @JsonPropertyDescription("The highest term reserved so far. Each round of slot assignment uses a new term.")
+        long term,
+
+        @JsonPropertyDescription("The shards, by index.") @Size(max = Bounds.MAX_SHARDS)
+        List<ShardStatus> shards,
+
+        @JsonPropertyDescription("The slot migrations in progress.") @Size(max = Bounds.MAX_SHARDS)
+        List<MigrationStatus> migrations,
+
+        @JsonPropertyDescription("The conditions of the set.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
+        List<SetCondition> conditions) {
+
+    /// The status of a sharded set that has not been reconciled yet.
+    public static final RedisShardedSetStatus EMPTY =
+            new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, List.of(), List.of(), List.of());
+
+    public RedisShardedSetStatus {
+        phaseReason = Absent.orEmpty(phaseReason, RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS);
+        shards = Absent.orEmpty(shards);
+        migrations = Absent.orEmpty(migrations);
+        conditions = Absent.orEmpty(conditions).stream()
+                .filter(RedisReplicaSetStatus::typeIsKnown)
+                .toList();
+    }
+}

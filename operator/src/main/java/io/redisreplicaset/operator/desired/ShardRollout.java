@@ -1,0 +1,89 @@
+package io.redisreplicaset.operator.desired;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.TlsMode;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/// Decides which shards get a changed template next. It also reverts manual edits of a shard's spec.
+///
+/// A template reaches one shard at a time, and the next only when every updated shard is healthy again. A bad
+/// template therefore stops at the first shard. `paused` and `hibernated` reach all shards at once.
+public final class ShardRollout {
+    private static final Set<ConditionType> MUST_NOT_FAIL =
+            Set.of(ConditionType.READY, ConditionType.CONFIG_APPLIED);
+
+    private ShardRollout() {}
+
+    /// Returns the replica sets to write now, by shard index.
+    ///
+    /// @param shards the existing replica sets by shard index, including the caller's earlier writes
+    /// @param isMigrating whether slots are migrating, which a restart of either master would abort
+    public static Map<Integer, RedisReplicaSet> next(
+            RedisShardedSet parent, Map<Integer, RedisReplicaSet> shards, boolean isMigrating) {
+        RedisReplicaSetSpec template = parent.getSpec().template();
+        Map<Integer, RedisReplicaSet> writes = new TreeMap<>();
+        shards.forEach((index, shard) -> {
+            RedisReplicaSetSpec spec = shard.getSpec();
+            boolean hibernated = template.hibernated() && (spec.hibernated() || !isMigrating);
+            if (spec.paused() != template.paused() || spec.hibernated() != hibernated) {
+                writes.put(index, ShardSets.suspended(parent, index, spec, hibernated));
+            }
+        });
+        if (!writes.isEmpty() || template.paused() || isMigrating) {
+            return writes;
+        }
+        List<Integer> outdated = outdated(parent, shards);
+        List<Integer> unsettled = indexes(shards, (_, shard) -> !isSettled(shard));
+        if (!outdated.isEmpty() && outdated.containsAll(unsettled)) {
+            // An unhealthy shard goes first: the new template may be its fix, and no second shard is disturbed.
+            int index = unsettled.isEmpty() ? outdated.getFirst() : unsettled.getFirst();
+            writes.put(index, ShardSets.set(parent, index));
+        }
+        return writes;
+    }
+
+    /// Returns the indexes of the shards whose spec differs from the template, in ascending order.
+    public static List<Integer> outdated(RedisShardedSet parent, Map<Integer, RedisReplicaSet> shards) {
+        return indexes(
+                shards, (index, shard) -> !ShardSets.set(parent, index).getSpec().equals(shard.getSpec()));
+    }
+
+    /// Whether a shard has fully applied its own spec and is healthy.
+    public static boolean isSettled(RedisReplicaSet shard) {
+        RedisReplicaSetStatus status = shard.getStatus();
+        if (!Objects.equals(shard.getMetadata().getGeneration(), status.observedGeneration())) {
+            return false;
+        }
+        TlsMode tls = status.tls() == null ? TlsMode.NO : status.tls().mode();
+        return status.phase() == Phase.HIBERNATED
+                || (status.phase() == Phase.RUNNING
+                        && status.updatedReplicas() == shard.getSpec().replicas()
+                        && tls == TlsSetup.wantedBy(shard.getSpec()).mode()
+                        && status.conditions().stream().noneMatch(ShardRollout::haltsRollout));
+    }
+
+    private static boolean haltsRollout(SetCondition condition) {
+        return MUST_NOT_FAIL.contains(condition.type()) && condition.status() != ConditionStatus.TRUE;
+    }
+
+    private static List<Integer> indexes(
+            Map<Integer, RedisReplicaSet> shards, BiPredicate<Integer, RedisReplicaSet> filter) {
+        return shards.entrySet().stream()
+                .filter(shard -> filter.test(shard.getKey(), shard.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

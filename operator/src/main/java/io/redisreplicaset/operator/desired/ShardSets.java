@@ -1,0 +1,68 @@
+package io.redisreplicaset.operator.desired;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.ShardSpec;
+import java.util.Objects;
+
+/// Builds the RedisReplicaSet of each shard from a sharded set's template.
+public final class ShardSets {
+    /// The default of `databases` outside cluster mode. An adopted set may have keys in any of them.
+    private static final String UNSHARDED_DATABASES = "16";
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private ShardSets() {}
+
+    /// The name of a shard's replica set: `<name>-s<index>`, except that an adopted set keeps its name.
+    public static String name(RedisShardedSet parent, int index) {
+        String adopted = parent.getSpec().adopt();
+        return index == 0 && adopted != null ? adopted : parent.getMetadata().getName() + "-s" + index;
+    }
+
+    public static boolean isAdopted(RedisShardedSet parent, int index) {
+        return index == 0 && parent.getSpec().adopt() != null;
+    }
+
+    /// The Secret key with the client password of all shards.
+    public static AuthSpec.SecretRef passwordSecret(RedisShardedSet parent) {
+        String generatedFor = Objects.requireNonNullElse(
+                parent.getSpec().adopt(), parent.getMetadata().getName());
+        return Objects.requireNonNullElse(
+                parent.getSpec().template().passwordSecret(),
+                new AuthSpec.SecretRef(Names.generatedSecret(generatedFor), NodeSecret.PASSWORD_KEY));
+    }
+
+    /// Builds a shard's replica set, without UID and generation.
+    public static RedisReplicaSet set(RedisShardedSet parent, int index) {
+        ObjectNode spec = JSON.valueToTree(parent.getSpec().template());
+        spec.set("shard", JSON.valueToTree(new ShardSpec(parent.getMetadata().getName(), index)));
+        // An adopted set already uses this Secret, and its reference is immutable.
+        if (!isAdopted(parent, index)) {
+            spec.withObjectProperty("auth").set("secretRef", JSON.valueToTree(passwordSecret(parent)));
+        }
+        if (parent.getSpec().adopt() != null && !spec.path("config").has("databases")) {
+            spec.withObjectProperty("config").put("databases", UNSHARDED_DATABASES);
+        }
+        return withSpec(parent, index, spec);
+    }
+
+    /// Builds a shard's replica set that differs from its current spec only in `paused` and `hibernated`.
+    static RedisReplicaSet suspended(
+            RedisShardedSet parent, int index, RedisReplicaSetSpec current, boolean hibernated) {
+        ObjectNode spec = JSON.valueToTree(current);
+        spec.put("paused", parent.getSpec().template().paused()).put("hibernated", hibernated);
+        return withSpec(parent, index, spec);
+    }
+
+    private static RedisReplicaSet withSpec(RedisShardedSet parent, int index, ObjectNode spec) {
+        RedisReplicaSet set = new RedisReplicaSet();
+        set.setMetadata(Metadata.owned(parent, name(parent, index)).build());
+        set.setSpec(JSON.convertValue(spec, RedisReplicaSetSpec.class));
+        return set;
+    }
+}
