@@ -35,6 +35,7 @@ final class ArchitectureTest {
             row("config", "text"),
             row("resp", "buffer", "text"),
             row("linux"),
+            row("slots"),
             row("memory", "buffer", "linux"),
             row("structure", "memory", "text"),
             row("value", "memory", "structure", "text"),
@@ -190,6 +191,7 @@ final class ArchitectureTest {
         "replication",
         "membership",
         "sentinel",
+        "slots",
         "source",
         "persistence.aof",
         "persistence.rdb"

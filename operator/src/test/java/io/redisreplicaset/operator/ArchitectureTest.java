@@ -37,6 +37,7 @@ final class ArchitectureTest {
             Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("backup", Set.of("api", "desired")),
             Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "tls", "topology")),
+            Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
@@ -115,7 +116,18 @@ final class ArchitectureTest {
                     ""));
 
     private static final String[] PURE = {
-        "api", "topology", "failover", "resource", "desired", "profile", "source", "tls", "text", "backup", "placement"
+        "api",
+        "topology",
+        "failover",
+        "resource",
+        "desired",
+        "profile",
+        "source",
+        "tls",
+        "text",
+        "backup",
+        "placement",
+        "sharding"
     };
 
     private static final JavaClasses OURS = new ClassFileImporter()

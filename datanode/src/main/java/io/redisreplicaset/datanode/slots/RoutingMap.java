@@ -1,0 +1,124 @@
+package io.redisreplicaset.datanode.slots;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The addresses and slots of all shards, as the operator last pushed them. It only directs clients and links: the
+/// [SlotRecord] alone decides what a data node serves.
+///
+/// @param id changes with the content, so that the operator can see which map a data node has
+/// @param passwords the valid passwords of the user for links between shards, the preferred one first
+public record RoutingMap(String id, List<String> passwords, List<Shard> shards, SlotOwners owners) {
+    public static final int MAX_SHARDS = 64;
+
+    private static final int MAX_PORT = 65_535;
+
+    /// A data node and its pod address.
+    public record Node(String nodeId, String host, int port) {}
+
+    /// One shard. `id`, `host`, `port` and `hostname` are announced to clients, and survive a failover.
+    ///
+    /// @param hostname empty if the shard has none
+    public record Shard(
+            int index,
+            String id,
+            String host,
+            int port,
+            String hostname,
+            long epoch,
+            Optional<Node> master,
+            List<Node> replicas) {
+        public Shard {
+            replicas = List.copyOf(replicas);
+        }
+    }
+
+    public RoutingMap {
+        passwords = List.copyOf(passwords);
+        shards = List.copyOf(shards);
+        Set<Integer> listed = new HashSet<>();
+        for (Shard shard : shards) {
+            if (!listed.add(shard.index)) {
+                throw new IllegalArgumentException("routing map: shard " + shard.index + " is listed twice");
+            }
+        }
+        SlotSet orphans = owners.slotsWhere(claim -> !listed.contains(claim.shard()));
+        if (!orphans.isEmpty()) {
+            throw SlotSyntax.invalid("routing map", "no slots of unlisted shards", orphans.toString());
+        }
+    }
+
+    /// Parses the unsealed text. Unknown lines are skipped.
+    public static RoutingMap parse(String text) {
+        Map<String, List<String>> lines = text.lines().collect(Collectors.groupingBy(line -> line.split(" ", 2)[0]));
+        List<String> passwords = linesOf(lines, "password", 2)
+                .map(words -> new String(Base64.getDecoder().decode(words.get(1)), StandardCharsets.UTF_8))
+                .toList();
+        Map<Integer, List<Node>> masters = nodesByShard(lines, "master");
+        Map<Integer, List<Node>> replicas = nodesByShard(lines, "replica");
+        List<Shard> shards = linesOf(lines, "shard", 7)
+                .map(words -> parseShard(words, masters, replicas))
+                .toList();
+        return new RoutingMap(value(lines, "id"), passwords, shards, SlotOwners.parse(value(lines, "slots")));
+    }
+
+    private static Shard parseShard(
+            List<String> words, Map<Integer, List<Node>> masters, Map<Integer, List<Node>> replicas) {
+        int index = SlotSyntax.shard(words.get(1));
+        return new Shard(
+                index,
+                words.get(2),
+                words.get(3),
+                port(words.get(4)),
+                words.get(5).equals(SlotSyntax.NONE) ? "" : words.get(5),
+                SlotSyntax.counter("epoch", words.get(6)),
+                masters.getOrDefault(index, List.of()).stream().findFirst(),
+                replicas.getOrDefault(index, List.of()));
+    }
+
+    private static Map<Integer, List<Node>> nodesByShard(Map<String, List<String>> lines, String role) {
+        return linesOf(lines, role, 5)
+                .collect(Collectors.groupingBy(
+                        words -> SlotSyntax.shard(words.get(1)),
+                        Collectors.mapping(
+                                words -> new Node(words.get(2), words.get(3), port(words.get(4))),
+                                Collectors.toList())));
+    }
+
+    private static int port(String text) {
+        return (int) SlotSyntax.number("port", text, MAX_PORT);
+    }
+
+    private static String value(Map<String, List<String>> lines, String name) {
+        return linesOf(lines, name, 2)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("routing map: the line '" + name + "' is missing"))
+                .get(1);
+    }
+
+    private static Stream<List<String>> linesOf(Map<String, List<String>> lines, String name, int words) {
+        return lines.getOrDefault(name, List.of()).stream().map(line -> SlotSyntax.split(name, line, " ", words));
+    }
+
+    public Optional<Shard> shard(int index) {
+        return shards.stream().filter(shard -> shard.index == index).findFirst();
+    }
+
+    /// The owners to show to clients. The record may name a shard that this map does not list.
+    public SlotOwners ownersGiven(SlotRecord record) {
+        return record.isConfirmed() ? record.owners().mergedWith(owners) : owners;
+    }
+
+    /// Omits the passwords.
+    @Override
+    public String toString() {
+        return "routing map " + id;
+    }
+}

@@ -1,0 +1,12 @@
+package io.redisreplicaset.datanode.slots;
+
+/// What [SlotMaster] reads of the keyspace. All methods cover every database, and include hidden keys.
+public interface ShardData {
+    long keyCount(SlotSet slots);
+
+    /// Estimates the memory that the keys of `slots` use.
+    long estimatedBytes(SlotSet slots);
+
+    /// The memory available for imported keys, including what eviction can free. `Long.MAX_VALUE` without a limit.
+    long freeBytes();
+}

@@ -1,0 +1,87 @@
+package io.redisreplicaset.operator.sharding;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Follows the migrations in the reports, to emit each Event once and to delay the retry of a failed migration.
+final class MigrationHistory {
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+
+    private record Pair(int source, int target) {}
+
+    private record Backoff(Duration delay, Instant since, String reason) {}
+
+    private final Map<Integer, ShardReport> previous = new HashMap<>();
+    private final Map<Pair, Backoff> backoffs = new HashMap<>();
+
+    /// Returns the Events for what has changed since the shard's previous report.
+    List<ShardingAction.Emit> observe(ShardReport report, Instant now) {
+        int shard = report.record().shard();
+        // An unsettled report may show a handover that is never committed.
+        ShardReport before = report.isSettled() ? previous.put(shard, report) : null;
+        if (before == null) {
+            return List.of();
+        }
+        if (before.usage().maxMemory() < report.usage().maxMemory()) {
+            backoffs.keySet().removeIf(pair -> pair.target == shard);
+        }
+        List<ShardingAction.Emit> events = new ArrayList<>();
+        if (before.epoch() != report.epoch()) {
+            before.running().ifPresent(migration -> events.add(interrupted(migration, report.record(), now)));
+        }
+        report.outgoing().ifPresent(outgoing -> {
+            SlotMigration migration = outgoing.migration();
+            boolean isNew = before.outgoing()
+                    .filter(known -> known.migration().equals(migration))
+                    .isEmpty();
+            if (isNew) {
+                events.add(new ShardingAction.Emit(
+                        ShardingAction.Event.MIGRATION_STARTED, "Migrating " + migration.inWords()));
+            }
+            if (!outgoing.isRunning() && (isNew || before.running().isPresent())) {
+                events.add(outgoing.failure()
+                        .map(failure -> failed(migration, failure, now))
+                        .orElseGet(() -> completed(migration)));
+            }
+        });
+        return events;
+    }
+
+    private ShardingAction.Emit interrupted(SlotMigration migration, ShardRecord source, Instant now) {
+        boolean wasGiven = source.layout().entries().stream()
+                .anyMatch(entry -> entry.claim().migration().equals(migration.id()));
+        return wasGiven
+                ? completed(migration)
+                : failed(migration, new ShardReport.Failure("the source has a new master", 0, 0), now);
+    }
+
+    private ShardingAction.Emit completed(SlotMigration migration) {
+        backoffs.remove(new Pair(migration.source(), migration.target()));
+        return new ShardingAction.Emit(ShardingAction.Event.MIGRATION_COMPLETED, "Migrated " + migration.inWords());
+    }
+
+    private ShardingAction.Emit failed(SlotMigration migration, ShardReport.Failure failure, Instant now) {
+        Pair pair = new Pair(migration.source(), migration.target());
+        Backoff last = backoffs.get(pair);
+        Duration delay = last == null ? MIN_BACKOFF : Collections.min(List.of(last.delay.multipliedBy(2), MAX_BACKOFF));
+        String what = "migration of " + migration.inWords() + " failed: " + failure.inWords();
+        backoffs.put(pair, new Backoff(delay, now, "the " + what));
+        return new ShardingAction.Emit(
+                failure.isForSize() ? ShardingAction.Event.MIGRATION_REFUSED : ShardingAction.Event.MIGRATION_FAILED,
+                "The " + what);
+    }
+
+    /// Returns the failure because of which `transfer` must still wait.
+    Optional<String> obstacle(Balance.Transfer transfer, Instant now) {
+        return Optional.ofNullable(backoffs.get(new Pair(transfer.source(), transfer.target())))
+                .filter(backoff -> now.isBefore(backoff.since.plus(backoff.delay)))
+                .map(Backoff::reason);
+    }
+}

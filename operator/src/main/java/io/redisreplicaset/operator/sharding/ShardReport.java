@@ -1,0 +1,113 @@
+package io.redisreplicaset.operator.sharding;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// A master's reply to `REPLICASET SLOTS`. See `docs/shard-protocol.md`.
+///
+/// @param isSettled whether the master has written no record after `record`
+/// @param isSoleMaster whether the leases of the shard's earlier masters have expired
+/// @param populated the slots that have keys; reported only before the shard's first round
+/// @param outgoing the last migration that this master started as the source
+public record ShardReport(
+        long epoch,
+        ShardRecord record,
+        boolean isSettled,
+        boolean isSoleMaster,
+        Usage usage,
+        SlotRanges populated,
+        Optional<Outgoing> outgoing) {
+
+    /// A master's counters. Memory is in bytes.
+    ///
+    /// @param hiddenKeys keys that are being imported or await cleanup
+    public record Usage(long keys, long hiddenKeys, long usedMemory, long maxMemory, long crossSlotRequests) {}
+
+    /// How far a migration has come on its source.
+    public enum Progress {
+        CONNECTING,
+        COPYING,
+        HOLDING,
+        GIVEN,
+        FAILED
+    }
+
+    /// A migration as its source reports it.
+    public record Outgoing(
+            SlotMigration migration,
+            Progress progress,
+            long totalKeys,
+            long copiedKeys,
+            long copiedBytes,
+            Optional<Failure> failure) {
+        public boolean isRunning() {
+            return progress != Progress.GIVEN && progress != Progress.FAILED;
+        }
+    }
+
+    /// Why a migration failed. The sizes are 0 unless the slots did not fit the target.
+    public record Failure(String reason, long neededBytes, long freeBytes) {
+        public boolean isForSize() {
+            return neededBytes > 0;
+        }
+
+        public String inWords() {
+            return isForSize()
+                    ? reason + " (" + neededBytes + " bytes needed, " + freeBytes
+                            + " free); raise the memory limit, delete keys or use more shards"
+                    : reason;
+        }
+    }
+
+    /// Returns empty for the reply of a replica, or of a master that has not committed its marker.
+    ///
+    /// @throws IllegalArgumentException if a field is malformed
+    public static Optional<ShardReport> parse(Map<String, String> fields) {
+        return Optional.ofNullable(fields.get("record"))
+                .map(record -> new ShardReport(
+                        number(fields, "epoch"),
+                        ShardRecord.parse(record),
+                        number(fields, "settled") == 1,
+                        number(fields, "soleMaster") == 1,
+                        new Usage(
+                                number(fields, "keys"),
+                                number(fields, "hiddenKeys"),
+                                number(fields, "usedMemory"),
+                                number(fields, "maxMemory"),
+                                number(fields, "crossSlotRequests")),
+                        SlotRanges.parse(fields.getOrDefault("populated", ShardSyntax.NONE)),
+                        parseOutgoing(fields)));
+    }
+
+    private static Optional<Outgoing> parseOutgoing(Map<String, String> fields) {
+        Optional<Failure> failure = Optional.ofNullable(fields.get("failure"))
+                .map(reason -> new Failure(reason, number(fields, "neededBytes"), number(fields, "freeBytes")));
+        return Optional.ofNullable(fields.get("migration"))
+                .map(migration -> new Outgoing(
+                        SlotMigration.parse(migration),
+                        Progress.valueOf(fields.getOrDefault("progress", Progress.COPYING.name())),
+                        number(fields, "totalKeys"),
+                        number(fields, "copiedKeys"),
+                        number(fields, "copiedBytes"),
+                        failure));
+    }
+
+    private static long number(Map<String, String> fields, String name) {
+        String text = fields.getOrDefault(name, "0");
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(name + ": expected a number, got '" + text + "'", e);
+        }
+    }
+
+    /// The undecided migration of which this master is the source.
+    public Optional<SlotMigration> running() {
+        return outgoing.filter(Outgoing::isRunning).map(Outgoing::migration);
+    }
+
+    /// Whether the shard takes part in no migration and has no keys to clean up.
+    public boolean isIdle() {
+        return isSettled && running().isEmpty() && record.pending().isEmpty() && usage.hiddenKeys == 0;
+    }
+}

@@ -1,0 +1,47 @@
+package io.redisreplicaset.operator.sharding;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/// The result of one decision.
+///
+/// @param reason what is happening or being waited for, for the status; empty when balanced
+public record ShardingStep(List<ShardingAction> actions, Activity activity, String reason) {
+    /// What the sharded set is doing.
+    public enum Activity {
+        /// The desired shards share the slots evenly.
+        BALANCED,
+        /// A round is open.
+        ASSIGNING,
+        MIGRATING,
+        /// A shard has no master that answers.
+        WAITING,
+        /// Resharding is due, but the intent forbids it.
+        SUSPENDED,
+        /// A migration has failed and awaits its retry, or the user must act.
+        BLOCKED
+    }
+
+    public ShardingStep {
+        actions = List.copyOf(actions);
+    }
+
+    static ShardingStep idle(Activity activity, String reason) {
+        return new ShardingStep(List.of(), activity, reason);
+    }
+
+    static ShardingStep waitingFor(Collection<Integer> shards) {
+        return idle(Activity.WAITING, "waiting for a master and most voters of " + ShardSyntax.shards(shards));
+    }
+
+    static ShardingStep saving(ShardingState next, List<ShardingAction.Emit> events, String reason) {
+        return new ShardingStep(List.of(new ShardingAction.Save(next, events)), Activity.ASSIGNING, reason);
+    }
+
+    ShardingStep with(List<? extends ShardingAction> more) {
+        List<ShardingAction> all = new ArrayList<>(actions);
+        all.addAll(more);
+        return new ShardingStep(all, activity, reason);
+    }
+}

@@ -1,0 +1,103 @@
+package io.redisreplicaset.operator.sharding;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The input of one decision. An outdated state or report can delay progress, but cannot lose a slot.
+///
+/// @param shards every shard whose replica set exists, by index
+public record ShardingView(
+        ShardingIntent intent, ShardingState state, Map<Integer, ObservedShard> shards, Instant now) {
+    public ShardingView {
+        shards = Collections.unmodifiableMap(new TreeMap<>(shards));
+    }
+
+    /// The latest known owners, for the routing map and the status. A shard that is down keeps its slots.
+    public SlotLayout layout() {
+        return reports()
+                .map(ShardReport::record)
+                .filter(ShardRecord::isConfirmed)
+                .map(ShardRecord::layout)
+                .reduce(state.layout(), SlotLayout::mergedWith);
+    }
+
+    /// Whether every member serves its slots, and no round, migration or cleanup is open.
+    public boolean isQuiet() {
+        return state.round().isEmpty()
+                && !isStateBehind()
+                && state.members().stream()
+                        .allMatch(shard -> report(shard)
+                                .filter(report -> report.record().isActiveIn(state.term()) && report.isIdle())
+                                .isPresent());
+    }
+
+    /// The shards whose replica sets must be created if they are missing. Absence from this set is no reason to
+    /// delete one: only [ShardingAction.Delete] is.
+    public Set<Integer> shardsToRun() {
+        Set<Integer> all = new TreeSet<>(possibleOwners());
+        IntStream.range(0, intent.shards()).forEach(all::add);
+        return all;
+    }
+
+    /// How many slots must still migrate for an even balance among the desired shards.
+    public int slotsToMove() {
+        SlotLayout layout = layout();
+        List<Integer> desired = IntStream.range(0, intent.shards()).boxed().toList();
+        return layout.isAssigned() ? new Balance(layout, desired).slotsToMove() : 0;
+    }
+
+    /// The shard, unless it is missing or retired.
+    Optional<ObservedShard> shard(int index) {
+        return Optional.ofNullable(shards.get(index))
+                .filter(shard -> !shard.uid().equals(state.retired().get(index)));
+    }
+
+    Optional<ShardReport> report(int index) {
+        return shard(index)
+                .flatMap(ObservedShard::report)
+                .filter(report -> report.record().shard() == index);
+    }
+
+    Stream<ShardReport> reports() {
+        return shards.keySet().stream().map(this::report).flatMap(Optional::stream);
+    }
+
+    long highestReportedTerm() {
+        return reports().mapToLong(report -> report.record().term()).max().orElse(0);
+    }
+
+    /// Whether the status is new, lost or outdated, so that its list of members proves nothing.
+    boolean isStateBehind() {
+        return state.members().isEmpty() || highestReportedTerm() > state.term();
+    }
+
+    /// The shards without which no round may run.
+    Set<Integer> possibleOwners() {
+        if (!isStateBehind()) {
+            return state.members();
+        }
+        SlotLayout known =
+                reports().map(report -> report.record().layout()).reduce(state.layout(), SlotLayout::mergedWith);
+        Set<Integer> owners = new TreeSet<>((known.isAssigned() ? known : intent.initialLayout()).shards());
+        // A replica set that never had a master may have inherited volumes with slots. The shard that gave it those
+        // slots names it as their owner, unless that shard has lost its record.
+        boolean mayOmitOwners = known.isAssigned()
+                && reports()
+                        .map(ShardReport::record)
+                        .anyMatch(record -> !record.isConfirmed() && owners.contains(record.shard()));
+        for (int index : shards.keySet()) {
+            if (shard(index).filter(shard -> shard.hasHadMaster() || mayOmitOwners).isPresent()) {
+                owners.add(index);
+            }
+        }
+        return owners;
+    }
+}

@@ -1,0 +1,35 @@
+/// The operator's half of the sharding protocol: decisions without sockets, Kubernetes or a clock.
+///
+/// The masters run a slot migration by themselves; the operator only orders it. It decides owners only in a *round*,
+/// which starts a sharded set, adds or removes shards, and confirms a shard that may have lost its slot record:
+///
+/// ```
+///   save the term and      FREEZE every     save the     ASSIGN to every     save the end, and
+///   the masters' epochs ─► master        ─► owners    ─► master that stays ─► retire the empty shards
+/// ```
+///
+/// Each save is a compare-and-swap, so any operator process can continue a round. `docs/sharding-proof.md` gives the
+/// reasons for the rules.
+///
+/// | decision | duty |
+/// |---|---|
+/// | [ShardingMachine] | the entry point |
+/// | [ShardingView], [ShardingIntent], [ObservedShard] | its input: everything; the spec; one shard |
+/// | [ShardingStep], [ShardingAction] | its output |
+/// | [ShardingState] | what is stored in the status |
+/// | `OpenRound`, `RoundResult` | the steps of a round; the owners that it chooses |
+/// | `Rebalancer`, `Balance` | when to order migrations; which ones |
+/// | `MigrationHistory` | Events and backoff for migrations |
+/// | `CrossSlotWatch` | whether clients of a single shard still send cross-slot requests |
+///
+/// | text form | meaning |
+/// |---|---|
+/// | [ShardReport], [ShardRecord] | a master's report; the slot record in it |
+/// | [SlotRanges], [SlotLayout], [SlotClaim] | a set of slots; the owners of all; the owner of one |
+/// | [SlotMigration] | one attempt to migrate slots |
+/// | [ShardMap] | the routing map for the data nodes |
+/// | `ShardSyntax` | parsing that these share |
+@NullMarked
+package io.redisreplicaset.operator.sharding;
+
+import org.jspecify.annotations.NullMarked;
