@@ -229,7 +229,7 @@ final class SnapshotsOnDiskIT {
                 Jedis client = node.client()) {
             populate(client, 60_000, "key", 1000);
             String before = node.digest();
-            client.configSet("rdb-key-save-delay", "100");
+            client.configSet("rdb-key-save-delay", "1000");
             client.bgsave();
             // Overwrite about 1/6 of the keys during the save.
             populate(client, 10_000, "key", 1000);

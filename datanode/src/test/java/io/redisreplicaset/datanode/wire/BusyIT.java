@@ -143,17 +143,9 @@ final class BusyIT {
 
             writer.send("DEBUG", "SLEEP", FOREVER);
             await(() -> set.node(0).number("busyMs") > 1000);
-            await(() -> heartbeatAgeMillis(set.node(1), "kv-0") < 400);
+            await(() -> set.node(1).status().silenceMillis("kv-0") < 400);
             assertThat(set.node(1).status("linkStatus")).isEqualTo("up");
         }
-    }
-
-    private static long heartbeatAgeMillis(Member member, String peer) {
-        return member.status().rows("peers").stream()
-                .filter(row -> row.getFirst().equals(peer))
-                .mapToLong(row -> Long.parseLong(row.get(4)))
-                .findFirst()
-                .orElseThrow();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,18 +76,19 @@ final class ClientDisconnectIT {
     @Test
     void a_client_that_is_killed_in_the_same_iteration_gets_its_reply() throws IOException {
         try (Server node = node("1");
-                Wire sleeper = node.wire();
-                Wire closed = node.wire();
+                Wire one = node.wire();
                 Wire other = node.wire()) {
+            List<Wire> both = List.of(one, other);
+            one.callText("ACL", "SETUSER", "served", "on", "nopass");
             other.callText("PING");
-            String id = closed.callText("CLIENT", "ID");
-            sleeper.send("DEBUG", "SLEEP", "0.2"); // so that the next two commands are read in one iteration
 
-            closed.send("INCR", "n");
-            other.send("CLIENT", "KILL", "ID", id);
+            // The node reads both sockets in one iteration, in either order. The second client kills the first.
+            node.signal("STOP");
+            both.forEach(client -> client.sendText("CLIENT KILL USER served\r\nAUTH served any\r\n"));
+            node.signal("CONT");
 
-            assertThat(other.readText()).isEqualTo("1");
-            assertThat(closed.readText()).isEqualTo("1");
+            assertThat(both).map(Wire::readText).containsExactlyInAnyOrder("0", "1");
+            assertThat(both).map(Wire::readText).containsOnly("OK");
         }
     }
 

@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,9 +42,12 @@ final class ClientHandoverIT {
 
     @BeforeEach
     void isWholeAndEmpty() {
-        cluster.awaitHeartbeats();
+        cluster.set.awaitHeartbeats();
         cluster.set.awaitSynced(master);
         assertThat(callOn(master, "FLUSHALL")).isEqualTo("OK");
+        // The quorum includes only one replica. The other one may still have the previous test's keys.
+        await(() -> IntStream.range(0, NODES)
+                .allMatch(node -> callOn(node, "DBSIZE").equals("0")));
     }
 
     private static String callOn(int node, String... words) {

@@ -19,7 +19,7 @@ final class ClientHandoverMemoryIT {
         List<String> options =
                 List.of("-Xmx51m", "-XX:MaxDirectMemorySize=" + bufferMib + "m", "-XX:+ExitOnOutOfMemoryError");
         MasterPortSet cluster = new MasterPortSet(directory, 2, options, "--replicaset-isolation-timeout", "30000");
-        cluster.awaitHeartbeats();
+        cluster.set.awaitHeartbeats();
         cluster.set.elect(1, 0);
         cluster.set.awaitSynced(0);
         return cluster;

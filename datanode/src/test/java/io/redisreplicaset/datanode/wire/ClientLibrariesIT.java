@@ -21,7 +21,6 @@ import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -151,7 +150,7 @@ final class ClientLibrariesIT {
             });
             listener.sync().subscribe("news");
             publisher.sync().publish("news", "hello");
-            Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> !received.isEmpty());
+            Awaitility.await().atMost(Server.TIMEOUT).until(() -> !received.isEmpty());
             assertThat(received).containsExactly("news:hello");
         }
     }

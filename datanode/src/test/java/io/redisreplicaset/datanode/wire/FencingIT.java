@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -139,20 +138,22 @@ final class FencingIT {
                 idle.callText("SET", "key", "value");
                 transaction.callText("MULTI");
                 transaction.callText("GET", "key");
-                long began = System.nanoTime();
-                set.node(0).fence(2, COORDINATOR);
+                // Clients are parked for only a second, so send first. The commands wait until FENCE ends the pause.
+                assertThat(idle.callText("CLIENT", "PAUSE", "60000", "ALL")).isEqualTo("OK");
                 var written = answerOf(writer.send("SET", "key", "other"));
                 // Reads are held too: the outcome of the election is unknown, so they could be stale.
                 var read = answerOf(reader.send("GET", "key"));
                 var executed = answerOf(transaction.send("EXEC"));
+                long began = System.nanoTime();
+                set.node(0).fence(2, COORDINATOR);
                 assertThat(set.node(0).status("writesOpen")).isEqualTo("0");
                 for (CompletableFuture<Answer> each : List.of(written, read, executed)) {
                     assertThat(each.join().text).isEqualTo(READONLY);
                     assertThat(each.join().atNanos - began).isGreaterThanOrEqualTo(MembershipConfig.PARK_NANOS);
                 }
-                assertThat(writer.isClosedWithin(Duration.ofSeconds(5))).isTrue();
-                assertThat(reader.isClosedWithin(Duration.ofSeconds(5))).isTrue();
-                assertThat(idle.isClosedWithin(Duration.ofSeconds(5))).isTrue();
+                assertThat(writer.isClosedWithin(Server.TIMEOUT)).isTrue();
+                assertThat(reader.isClosedWithin(Server.TIMEOUT)).isTrue();
+                assertThat(idle.isClosedWithin(Server.TIMEOUT)).isTrue();
             }
             assertThat(set.node(0).status("role")).isEqualTo("fenced");
             assertThat(set.node(0).status("epoch")).isEqualTo("1");
@@ -165,15 +166,22 @@ final class FencingIT {
 
     @Test
     void a_master_that_is_promoted_again_takes_up_what_waits() throws IOException {
-        try (MemberSet set = MemberSet.start(directory, 3)) {
+        try (MemberSet set = MemberSet.start(directory, 3, "--replicaset-detection-timeout", "30000")) {
             set.elect(1, 0);
             set.awaitSynced(0);
-            try (Wire writer = set.node(0).client()) {
-                List<String> voters = set.voters();
-                set.node(0).fence(2, COORDINATOR);
-                writer.send("SET", "key", "value");
-                assertThat(writer.poll(Duration.ofMillis(50))).isEmpty();
-                set.node(0).promote(2, COORDINATOR, 2, voters);
+            try (Wire writer = set.node(0).client();
+                    Wire coordinator = set.node(0).coordinator()) {
+                String promise = MemberSet.SET_ID + " 2 " + COORDINATOR;
+                String promote = "REPLICASET PROMOTE " + promise + " 2 " + String.join(" ", set.voters());
+                long offset = set.node(0).number("offset");
+                // Clients are parked for only a second, so send everything ahead. FENCE ends the pause.
+                writer.sendText("CLIENT PAUSE 60000 WRITE\r\nSET key value\r\n");
+                assertThat(writer.readText()).isEqualTo("OK");
+
+                coordinator.sendText("REPLICASET FENCE " + promise + "\r\n" + promote + "\r\n");
+
+                assertThat(Status.of(coordinator.read()).number("offset")).isEqualTo(offset);
+                assertThat(Status.of(coordinator.read()).text("role")).isEqualTo("master");
                 assertThat(writer.readText()).isEqualTo("OK");
             }
         }
@@ -190,7 +198,7 @@ final class FencingIT {
             try (Wire client = set.node(0).client()) {
                 client.callText("SET", "key", "value");
                 // WAIT counts the unfenced replica as soon as it acknowledges.
-                assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+                assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
                 assertThat(client.callText("WAIT", "2", "300")).isEqualTo("1");
             }
             assertThat(set.node(2).number("offset")).isEqualTo(offset);
@@ -220,7 +228,7 @@ final class FencingIT {
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
                 client.callText("SET", "key", "value");
-                client.callText("WAIT", "2", "5000");
+                client.callText("WAIT", "2", "20000");
             }
             set.node(1).process().signal("TERM");
             assertThat(set.node(1).process().exitCode()).isZero();
@@ -230,7 +238,7 @@ final class FencingIT {
             try (Wire client = set.node(0).client()) {
                 assertThat(client.callText("INFO", "stats")).contains("sync_full:2", "sync_partial_ok:1");
                 client.callText("SET", "key", "other");
-                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
             }
             set.node(2).process().killAtOnce();
             set.node(2).startAgain();

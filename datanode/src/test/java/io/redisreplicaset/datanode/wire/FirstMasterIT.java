@@ -29,7 +29,7 @@ final class FirstMasterIT {
             set.node(0).await("writesOpen", "1");
             try (Wire client = set.node(0).client()) {
                 assertThat(client.callText("SET", "key", "value")).isEqualTo("OK");
-                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
             }
             for (Member replica : List.of(set.node(1), set.node(2))) {
                 replica.await("offset", set.node(0).status("offset"));
@@ -49,14 +49,14 @@ final class FirstMasterIT {
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
                 client.callText("SET", "before", "1");
-                client.callText("WAIT", "2", "5000");
+                client.callText("WAIT", "2", "20000");
             }
             set.elect(2, 1);
             set.awaitSynced(1);
             try (Wire client = set.node(1).client()) {
                 assertThat(client.callText("GET", "before")).isEqualTo("1");
                 assertThat(client.callText("SET", "after", "2")).isEqualTo("OK");
-                assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+                assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
                 assertThat(client.callText("INFO", "stats")).contains("sync_full:0", "sync_partial_ok:2");
             }
         }

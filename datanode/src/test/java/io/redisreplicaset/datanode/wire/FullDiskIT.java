@@ -51,7 +51,7 @@ final class FullDiskIT {
         set.awaitSynced(0);
         try (Wire client = set.node(0).client()) {
             client.callText("SET", "key", "value");
-            assertThat(client.callText("WAIT", "2", "10000")).isEqualTo("2");
+            assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
         }
         return set;
     }
@@ -138,7 +138,7 @@ final class FullDiskIT {
             assertThat(coordinator.poll(Duration.ofMillis(500))).isEmpty();
             assertThat(client.callText("GET", "key")).isEqualTo("value");
             assertThat(set.node(1).status("promisedEpoch")).isEqualTo("1");
-            assertThat(set.node(1).status("linkStatus")).isEqualTo("none");
+            set.node(1).await("linkStatus", "none");
             assertThat(coordinator.readText())
                     .isEqualTo("-DISKERROR Nothing was promised, node.meta could not be written: "
                             + "the disk is not responding");

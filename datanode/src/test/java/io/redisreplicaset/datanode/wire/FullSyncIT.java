@@ -127,6 +127,8 @@ final class FullSyncIT {
             redis.follow(top);
             traffic.run(top, 3000);
             for (Server replica : new Server[] {redis, last}) {
+                // Offsets of different replication streams can be equal, such as 0 before the first write.
+                Awaitility.await().until(() -> replica.info("master_replid").equals(top.info("master_replid")));
                 replica.awaitSyncedWith(top);
                 assertThat(replica.digest()).as(traffic.toString()).isEqualTo(top.digest());
             }

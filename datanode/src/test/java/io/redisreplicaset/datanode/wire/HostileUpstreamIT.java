@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -36,14 +37,12 @@ final class HostileUpstreamIT {
     /// A fake upstream that runs a script on each accepted connection.
     private static final class FakeUpstream implements AutoCloseable {
         private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        final AtomicInteger connections = new AtomicInteger();
 
         FakeUpstream(Script script) throws IOException {
             Thread.ofVirtual().start(() -> {
                 while (!listener.isClosed()) {
                     try (Socket socket = listener.accept()) {
-                        connections.incrementAndGet();
-                        socket.setSoTimeout(5000);
+                        socket.setSoTimeout((int) Server.TIMEOUT.toMillis());
                         script.play(socket, socket.getOutputStream());
                     } catch (IOException over) {
                         // The replica has disconnected, or the test has ended.
@@ -125,19 +124,32 @@ final class HostileUpstreamIT {
 
     /// Asserts that a replica of the fake upstream logs the given error, keeps its own key and reconnects.
     private void refuses(String expectedError, Script script) throws IOException {
-        try (FakeUpstream fakeUpstream = new FakeUpstream(script);
+        AtomicInteger attempts = new AtomicInteger();
+        AtomicBoolean isLogged = new AtomicBoolean();
+        AtomicBoolean isHeld = new AtomicBoolean();
+        // The last attempt gets no reply, because a replica that is checking a snapshot answers GET with -LOADING.
+        Script thenSilence = (socket, out) -> {
+            if (attempts.incrementAndGet() >= 3 && isLogged.get()) {
+                isHeld.set(true);
+                socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+            } else {
+                script.play(socket, out);
+            }
+        };
+        try (FakeUpstream fakeUpstream = new FakeUpstream(thenSilence);
                 Server node = Program.NODE.start(directory, "node");
                 Jedis client = node.client()) {
             client.set("mine", "value");
             client.replicaof("127.0.0.1", fakeUpstream.port());
             node.awaitLog(expectedError);
-            Awaitility.await("it tries again").atMost(Server.TIMEOUT).until(() -> fakeUpstream.connections.get() >= 3);
+            isLogged.set(true);
+            Awaitility.await("it tries again").untilTrue(isHeld);
             // At most one line per connection attempt, so that the log stays readable.
             long lines = node.log()
                     .lines()
                     .filter(line -> line.contains(expectedError))
                     .count();
-            assertThat(lines).isBetween(1L, (long) fakeUpstream.connections.get());
+            assertThat(lines).isBetween(1L, (long) attempts.get());
             assertThat(client.get("mine")).isEqualTo("value");
             assertThat(node.info("master_link_status")).isEqualTo("down");
             client.replicaofNoOne();

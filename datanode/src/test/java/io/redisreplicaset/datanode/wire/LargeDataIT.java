@@ -205,12 +205,18 @@ final class LargeDataIT {
     @ParameterizedTest
     @EnumSource
     void a_frozen_replica_is_disconnected_and_resumes(Pairing pairing) throws IOException {
-        try (Server master = pairing.master.start(directory, "master", "--repl-timeout", "2");
-                Server replica = pairing.replica.start(directory, "replica")) {
+        try (Server master = pairing.master.start(directory, "master");
+                Server replica = pairing.replica.start(directory, "replica");
+                Jedis client = master.client()) {
             replica.follow(master);
             replica.awaitSyncedWith(master);
+            // The master counts the full sync as finished only when the replica has acknowledged it.
+            client.set("key", "value");
+            assertThat(client.waitReplicas(1, 0)).isOne();
             replica.signal("STOP");
+            client.configSet("repl-timeout", "2");
             master.awaitLog("Disconnecting timedout replica (streaming sync)");
+            client.configSet("repl-timeout", "60");
             Traffic.random().run(master, 500);
             replica.signal("CONT");
             replica.awaitSyncedWith(master);

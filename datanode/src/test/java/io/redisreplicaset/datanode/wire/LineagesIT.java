@@ -33,7 +33,7 @@ final class LineagesIT {
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
                 client.callText("SET", "key", "value");
-                client.callText("WAIT", "1", "5000");
+                client.callText("WAIT", "1", "20000");
             }
             // The master loses its disk, and a coordinator promotes the empty node without checking it.
             wipe(set.node(0));
@@ -66,7 +66,7 @@ final class LineagesIT {
             set.awaitSynced(0);
             try (Wire client = set.node(0).client()) {
                 client.callText("SET", "key", "value");
-                client.callText("WAIT", "2", "5000");
+                client.callText("WAIT", "2", "20000");
             }
             // The intermediate replica has an empty disk and cannot sync, because its own upstream is down.
             set.node(0).process().killAtOnce();

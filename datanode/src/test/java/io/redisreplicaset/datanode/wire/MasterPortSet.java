@@ -49,13 +49,6 @@ final class MasterPortSet implements AutoCloseable {
         }
     }
 
-    /// Waits until every node has received heartbeats from all others, so that it could accept writes as master.
-    void awaitHeartbeats() {
-        SentinelClients.await(() -> set.all().stream()
-                .flatMap(each -> each.status().rows("peers").stream())
-                .allMatch(peer -> peer.get(3).equals("1")));
-    }
-
     /// Runs the first steps of a switchover: pauses writes and waits until the target has caught up.
     void holdWrites(int master, int target) {
         set.node(master).pause(60_000);

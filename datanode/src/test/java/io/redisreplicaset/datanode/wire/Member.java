@@ -3,17 +3,23 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.resp.RespValue;
-import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
+import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /// One node of a set under test, and the coordinator's connection to it.
 final class Member implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /// The errors of a node whose main thread or disk has stalled, which can happen on a busy machine.
+    /// The node protocol requires the coordinator to ask again. Tests of these errors use [#coordinator].
+    private static final Pattern STALLED =
+            Pattern.compile("BUSY This data node is running a long command.*|DISKERROR .*the disk is not responding");
 
     private final String name;
     private final String setId;
@@ -87,7 +93,18 @@ final class Member implements AutoCloseable {
         String[] all = new String[words.length + 1];
         all[0] = "REPLICASET";
         System.arraycopy(words, 0, all, 1, words.length);
-        return control.call(all);
+        RespValue reply = control.call(all);
+        if (!isStalled(reply)) {
+            return reply;
+        }
+        return Awaitility.await(name + " is no longer stalled")
+                .atMost(TIMEOUT)
+                .until(() -> control.call(all), next -> !isStalled(next));
+    }
+
+    private static boolean isStalled(RespValue reply) {
+        return reply instanceof RespValue.Failure(String text)
+                && STALLED.matcher(text).matches();
     }
 
     private Status accepted(String... words) {

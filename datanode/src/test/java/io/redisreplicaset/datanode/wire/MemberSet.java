@@ -115,6 +115,14 @@ final class MemberSet implements AutoCloseable {
         }
     }
 
+    /// Waits until every node has received heartbeats from all others. Only then can it accept writes as master,
+    /// or notice that a peer has become silent.
+    void awaitHeartbeats() {
+        SentinelClients.await(() -> members.stream()
+                .flatMap(each -> each.status().rows("peers").stream())
+                .allMatch(peer -> peer.get(3).equals("1")));
+    }
+
     /// Waits until all replicas are synced and the epoch is committed.
     void awaitSynced(int master) {
         for (Member each : members) {

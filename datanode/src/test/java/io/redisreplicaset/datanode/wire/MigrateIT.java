@@ -66,17 +66,17 @@ final class MigrateIT {
         try (Server source = Program.NODE.start(directory, "source");
                 Server target = Program.NODE.start(directory, "target");
                 Wire client = source.wire();
-                Wire other = source.wire();
-                Wire there = target.wire()) {
+                Wire other = source.wire()) {
             client.callText("SELECT", "3");
             client.callText("MSET", "a", "1", "b", "2");
-            there.send("DEBUG", "SLEEP", "3");
+            target.signal("STOP");
 
             assertThat(migrate(client, target, "100", "KEYS", "a")).startsWith("-IOERR error or timeout");
             client.send("MIGRATE", "127.0.0.1", Integer.toString(target.port()), "b", "3", "20000");
             assertThat(other.callText("PING")).isEqualTo("PONG");
             assertThat(client.poll(Duration.ofMillis(1))).isEmpty();
 
+            target.signal("CONT");
             assertThat(client.readText()).isEqualTo("OK");
             assertThat(client.callText("KEYS", "*")).isEqualTo("[a]");
         }
@@ -90,19 +90,19 @@ final class MigrateIT {
                 Wire there = target.wire()) {
             client.callText("SELECT", "3");
             client.callText("MSET", "a", "1", "b", "2", "c", "3");
-            assertThat(migrate(client, target, "5000", "KEYS", "a")).contains("NOAUTH");
-            assertThat(migrate(client, target, "5000", "AUTH", "wrong", "KEYS", "a"))
+            assertThat(migrate(client, target, "20000", "KEYS", "a")).contains("NOAUTH");
+            assertThat(migrate(client, target, "20000", "AUTH", "wrong", "KEYS", "a"))
                     .contains("WRONGPASS");
-            assertThat(migrate(client, target, "5000", "AUTH", "secret", "KEYS", "a"))
+            assertThat(migrate(client, target, "20000", "AUTH", "secret", "KEYS", "a"))
                     .isEqualTo("OK");
             assertThat(source.info("migrate_cached_sockets")).isEqualTo("1");
 
             there.callText("AUTH", "secret");
             there.callText("CLIENT", "KILL", "TYPE", "normal");
 
-            assertThat(migrate(client, target, "5000", "AUTH2", "default", "secret", "KEYS", "b"))
+            assertThat(migrate(client, target, "20000", "AUTH2", "default", "secret", "KEYS", "b"))
                     .isEqualTo("OK");
-            assertThat(migrate(client, target, "5000", "AUTH", "secret", "KEYS", "c"))
+            assertThat(migrate(client, target, "20000", "AUTH", "secret", "KEYS", "c"))
                     .isEqualTo("OK");
             there.callText("SELECT", "3");
             assertThat(there.callText("DBSIZE")).isEqualTo("3");

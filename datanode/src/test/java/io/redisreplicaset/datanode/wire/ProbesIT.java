@@ -134,11 +134,11 @@ final class ProbesIT {
                         directory, 1, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
                 Wire client = set.node(0).client()) {
             set.elect(1, 0);
-            client.send("DEBUG", "SLEEP", "5");
+            client.send("DEBUG", "SLEEP", "3600");
+            set.node(0).await("busyWith", "command");
             assertThat(get(admin, "/livez").status).isEqualTo(200);
             // The probe was answered while the main thread was still blocked.
             assertThat(client.poll(Duration.ofMillis(1))).isEmpty();
-            assertThat(client.readText()).isEqualTo("OK");
         }
     }
 }

@@ -57,7 +57,9 @@ final class QuorumIT {
                 set.node(1).process().signal("STOP");
                 assertThat(writer.callText("SET", "key", "1")).isEqualTo("OK");
                 set.node(2).process().signal("STOP");
+                long before = Long.parseLong(set.node(0).process().info("master_repl_offset"));
                 writer.send("SET", "key", "2");
+                Awaitility.await("the write has run").until(() -> set.node(0).number("offset") > before);
                 assertThat(writer.poll(Duration.ofMillis(300))).isEmpty();
                 // A read of the uncommitted write waits too. A command that returns no data does not.
                 reader.send("GET", "key");
@@ -75,7 +77,11 @@ final class QuorumIT {
     void a_pipeline_waits_for_stalled_replicas_and_costs_no_full_sync() throws IOException {
         int writes = 3000;
         try (MemberSet set = quorumSet(LONG_TIMEOUT)) {
-            set.elect(1, 0);
+            // All three must hold a write. A replica outside the quorum could fall behind by more than its buffer.
+            set.all().forEach(each -> each.fence(1, MemberSet.COORDINATOR));
+            set.node(0).promote(1, MemberSet.COORDINATOR, 3, set.voters());
+            set.node(1).follow(1, set.node(0));
+            set.node(2).follow(1, set.node(0));
             set.awaitSynced(0);
             try (Wire writer = set.node(0).client();
                     Wire admin = set.node(0).client()) {
@@ -130,7 +136,7 @@ final class QuorumIT {
                 assertThat(writer.readText()).isEqualTo(NO_QUORUM);
                 // Longer than the default of 5 s, so the configured timeout was applied.
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(5400));
-                assertThat(writer.isClosedWithin(Duration.ofSeconds(5))).isTrue();
+                assertThat(writer.isClosedWithin(Server.TIMEOUT)).isTrue();
                 // The quorum is about to return, so the next write must not time out.
                 assertThat(late.callText("CONFIG", "SET", "replicaset-quorum-timeout", LONG_TIMEOUT))
                         .isEqualTo("OK");
@@ -161,7 +167,7 @@ final class QuorumIT {
                 set.node(1).promote(2, MemberSet.COORDINATOR, 2, voters);
                 set.node(2).follow(2, set.node(1));
                 set.node(0).follow(2, set.node(1));
-                assertThat(writer.isClosedWithin(Duration.ofSeconds(5))).isTrue();
+                assertThat(writer.isClosedWithin(Server.TIMEOUT)).isTrue();
             }
             set.awaitSynced(1);
             try (Wire client = set.node(0).client()) {

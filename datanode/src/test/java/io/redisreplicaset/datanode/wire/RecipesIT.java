@@ -3,12 +3,13 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
+import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,7 +111,8 @@ final class RecipesIT {
                     .orElseThrow();
             try {
                 assertThat(first.info("maxmemory")).isEqualTo("200000000");
-                assertThat(directory.resolve("redis.log")).content().contains("Ready to accept");
+                Path log = directory.resolve("redis.log");
+                Awaitility.await().until(() -> Files.readString(log).contains("Ready to accept"));
             } finally {
                 daemon.destroyForcibly();
             }

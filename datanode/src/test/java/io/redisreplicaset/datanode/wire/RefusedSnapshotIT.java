@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,7 @@ final class RefusedSnapshotIT {
             assertThat(line).contains("expected a database from 0 to 8 (`databases`), got database 9");
             // The error is logged just before loading ends. The first reply after -LOADING must be the old data.
             assertThat(Awaitility.await()
-                            .atMost(Duration.ofSeconds(10))
+                            .atMost(Server.TIMEOUT)
                             .ignoreExceptionsMatching(
                                     busy -> String.valueOf(busy.getMessage()).startsWith("LOADING "))
                             .until(() -> Optional.ofNullable(client.get("mine")), _ -> true))
@@ -52,7 +51,7 @@ final class RefusedSnapshotIT {
             toRedis.rpush("shopping", "milk");
             node.awaitLog("== CRITICAL == This replica is sending an error to its master");
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(10))
+                    .atMost(Server.TIMEOUT)
                     .until(() -> node.info("unexpected_error_replies").equals("1"));
         }
     }

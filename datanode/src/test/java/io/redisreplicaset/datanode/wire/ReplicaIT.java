@@ -112,12 +112,12 @@ final class ReplicaIT {
             replica.awaitSyncedWith(master);
             // Retry, because a replication ping can advance the offset between ROLE and INFO.
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(10))
+                    .atMost(Server.TIMEOUT)
                     .untilAsserted(() -> assertThat(toReplica.callText("ROLE"))
                             .isEqualTo("[slave, 127.0.0.1, " + master.port() + ", connected, "
                                     + replica.info("master_repl_offset") + "]"));
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(10))
+                    .atMost(Server.TIMEOUT)
                     .untilAsserted(() -> assertThat(toMaster.callText("ROLE"))
                             .matches("\\[master, \\d+, \\[\\[127.0.0.1, " + replica.port() + ", \\d+]]]"));
             master.killAtOnce();
@@ -141,14 +141,14 @@ final class ReplicaIT {
             one.awaitSyncedWith(master);
             two.awaitSyncedWith(master);
             client.callText("SET", "key", "value");
-            assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+            assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
             two.signal("STOP");
             client.callText("SET", "key", "other");
             // WAIT counts the running replica as soon as it acknowledges.
-            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+            assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
             assertThat(client.callText("WAIT", "2", "300")).isEqualTo("1");
             two.signal("CONT");
-            assertThat(client.callText("WAIT", "2", "5000")).isEqualTo("2");
+            assertThat(client.callText("WAIT", "2", "20000")).isEqualTo("2");
             try (Wire replica = one.wire()) {
                 assertThat(replica.callText("WAIT", "1", "0"))
                         .isEqualTo("-ERR WAIT cannot be used with replica instances. Please also note that since"
@@ -274,7 +274,7 @@ final class ReplicaIT {
             replica.awaitSyncedWith(master);
             // The replica hides the expired key but does not delete it.
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
+                    .atMost(Server.TIMEOUT)
                     .until(() -> toReplica.callText("GET", "key").isEmpty());
             assertThat(toReplica.callText("DBSIZE")).isEqualTo("2");
             assertThat(toReplica.callText("DEBUG", "OBJECT", "key")).startsWith("Value at:");
@@ -286,7 +286,7 @@ final class ReplicaIT {
             toMaster.callText("SET", "key", "value", "PX", "50");
             toMaster.callText("DEBUG", "SET-ACTIVE-EXPIRE", "1");
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
+                    .atMost(Server.TIMEOUT)
                     .until(() -> toReplica.callText("DBSIZE").equals("1")
                             && toMaster.callText("DBSIZE").equals("1"));
         });

@@ -67,7 +67,10 @@ final class ReusedPeerAddressIT {
             } catch (IOException gone) {
                 // The node has disconnected or stopped sending.
             }
-            received.add(all.toString().replace("\r\n", " "));
+            // A descheduled node can let a connection time out before its first request.
+            if (!all.toString().isBlank()) {
+                received.add(all.toString().replace("\r\n", " "));
+            }
         }
 
         @Override

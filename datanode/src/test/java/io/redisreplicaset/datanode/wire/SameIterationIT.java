@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,32 +21,27 @@ final class SameIterationIT {
             set.elect(1, 0);
             set.awaitSynced(0);
             Member master = set.node(0);
-            try (Wire client = master.client();
-                    Wire coordinator = master.coordinator()) {
-                for (String command : new String[] {"STATUS", "PAUSE " + MemberSet.SET_ID + " 60000"}) {
-                    String reported =
-                            inOneIteration(master, client, coordinator, command).text("offset");
-                    assertThat(reported).as(command).isEqualTo(master.status("offset"));
-                }
-                master.pause(0);
-                long before = master.number("offset");
-                Status fenced =
-                        inOneIteration(master, client, coordinator, "FENCE " + MemberSet.SET_ID + " 2 operator-1");
-                // The offset that an election compares must include every acknowledged write.
-                assertThat(Long.parseLong(fenced.text("offset"))).isGreaterThan(before);
+            for (String command : new String[] {"STATUS", "PAUSE " + MemberSet.SET_ID + " 60000"}) {
+                assertReportsPrecedingWrite(master, command);
             }
+            master.pause(0);
+            // The offset that an election compares must include every acknowledged write.
+            assertReportsPrecedingWrite(master, "FENCE " + MemberSet.SET_ID + " 2 operator-1");
         }
     }
 
-    /// Sends a write and a REPLICASET command to the stopped node, so that it reads both in one event-loop iteration.
-    private static Status inOneIteration(Member node, Wire client, Wire coordinator, String command)
-            throws IOException {
-        node.process().signal("STOP");
-        client.sendText("SET key value\r\n");
-        coordinator.sendText("REPLICASET " + command + "\r\n");
-        node.process().signal("CONT");
-        assertThat(client.readText()).isEqualTo("OK");
-        return Status.of(coordinator.read());
+    /// Sends a write and a REPLICASET command in one packet, so that they run in this order in one iteration. Two
+    /// connections would have no order: the standby thread reads the coordinator's, the main thread the client's.
+    private static void assertReportsPrecedingWrite(Member master, String command) {
+        long before = master.number("offset");
+        try (Wire wire = master.client()) {
+            String login = "AUTH replicaset " + NodeProcess.SET_PASSWORD;
+            wire.sendText("SET key value\r\n" + login + "\r\nREPLICASET " + command + "\r\n");
+            assertThat(wire.readText()).as("SET").isEqualTo("OK");
+            assertThat(wire.readText()).as("AUTH").isEqualTo("OK");
+            long reported = Status.of(wire.read()).number("offset");
+            assertThat(reported).as(command).isGreaterThan(before).isEqualTo(master.number("offset"));
+        }
     }
 
     @Test
@@ -54,12 +50,13 @@ final class SameIterationIT {
                 Wire watch = WatchIT.watching(set.node(1))) {
             set.elect(1, 0);
             set.awaitSynced(0);
+            set.awaitHeartbeats();
             Member silent = set.node(0);
             Member responsive = set.node(2);
             Member watched = set.node(1);
             responsive.process().signal("STOP");
             Awaitility.await("it was asked and did not answer")
-                    .until(() -> silenceMillis(watched.status(), "kv-2") > 400);
+                    .until(() -> watched.status().silenceMillis("kv-2") > 400);
             silent.process().signal("STOP");
             watched.process().signal("STOP");
             // Queue kv-2's heartbeat reply, so that the watched node reads it first when it resumes after the detection
@@ -68,18 +65,9 @@ final class SameIterationIT {
             Awaitility.await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
             watched.process().signal("CONT");
 
-            WatchIT.Push reported = WatchIT.awaitEvent(watch, "peer");
-            assertThat(silenceMillis(reported.status(), "kv-0")).isGreaterThanOrEqualTo(1500);
+            WatchIT.awaitSilentPeer(watch, "kv-0", 1500);
 
             silent.process().signal("CONT");
         }
-    }
-
-    private static long silenceMillis(Status status, String peer) {
-        return status.rows("peers").stream()
-                .filter(row -> row.get(0).equals(peer))
-                .mapToLong(row -> Long.parseLong(row.get(4)))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -76,7 +76,7 @@ final class SentinelIT {
         String expectedArguments = "m leader start 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port() + "\n";
         await(() -> Files.readString(directory.resolve("told")).equals(expectedArguments));
         Path file = directory.resolve("sentinel.conf");
-        assertThat(Files.readAllLines(file)).contains("sentinel monitor m 127.0.0.1 " + replica.port() + " 1");
+        await(() -> Files.readAllLines(file).contains("sentinel monitor m 127.0.0.1 " + replica.port() + " 1"));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
     }

@@ -51,6 +51,15 @@ record Status(Map<String, RespValue> fields) {
                 .toList();
     }
 
+    /// The time since the peer last answered a heartbeat; -1 if it never has.
+    long silenceMillis(String peer) {
+        return rows("peers").stream()
+                .filter(row -> row.getFirst().equals(peer))
+                .mapToLong(row -> Long.parseLong(row.get(4)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static List<RespValue> elements(RespValue value) {
         if (value instanceof RespValue.Sequence(List<RespValue> elements)) {
             return elements;

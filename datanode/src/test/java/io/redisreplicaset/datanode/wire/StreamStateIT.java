@@ -50,6 +50,7 @@ final class StreamStateIT {
             redis.follow(master);
             replica.awaitSyncedWith(master);
             redis.awaitSyncedWith(master);
+            replica.awaitInfo("aof_rewrite_scheduled", "0");
             replica.awaitInfo("aof_rewrite_in_progress", "0");
             promoter.bgrewriteaof();
             replica.awaitInfo("aof_rewrite_in_progress", "0");

@@ -32,7 +32,7 @@ final class UnappliedWritesIT {
         try (MemberSet set = withSmallReplica();
                 Wire client = set.node(0).client()) {
             client.callText("SET", "key", "value");
-            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+            assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
 
             client.callText("SELECT", "9");
             client.callText("SET", "only-here", "value");
@@ -61,7 +61,8 @@ final class UnappliedWritesIT {
             // This log line means that a full sync has started and failed.
             replica.process().awaitLog("reconnecting to MASTER in");
 
-            set.node(0).process().signal("KILL");
+            set.node(0).process().killAtOnce();
+            replica.await("loading", "0");
             replica.fence(2, MemberSet.COORDINATOR);
             replica.promote(2, MemberSet.COORDINATOR, 1, List.of(replica.nodeId()));
 
@@ -132,7 +133,8 @@ final class UnappliedWritesIT {
             last.follow(1, set.node(1));
             last.await("synced", "1");
             client.callText("SET", "key", "value");
-            assertThat(client.callText("WAIT", "1", "5000")).isEqualTo("1");
+            assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
+            last.process().awaitSyncedWith(set.node(0).process());
             client.callText("SELECT", "9");
             client.callText("SET", "only-here", "value");
             // The downstream replica is disconnected, so that it does not consider itself synced.
@@ -174,7 +176,7 @@ final class UnappliedWritesIT {
                 client.callText("SET", "set", TWO_MEGABYTES);
                 client.callText("APPEND", "appended", TWO_MEGABYTES);
                 client.callText("SETRANGE", "patched", "10", TWO_MEGABYTES);
-                assertThat(client.callText("WAIT", "1", "10000")).isEqualTo("1");
+                assertThat(client.callText("WAIT", "1", "20000")).isEqualTo("1");
             }
             assertThat(set.node(1).process().digest())
                     .isEqualTo(set.node(0).process().digest());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A client without the password must not be able to fill the node's memory with error replies.
 final class UnauthenticatedOutputIT {
-    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     /// Few enough two-byte requests to arrive in one read. Their errors take about 27 KiB.
     private static final int REQUESTS = 500;

@@ -88,7 +88,8 @@ final class UncommittedMessagesIT {
                     assertThat(subscriber.readText()).contains("<" + i + ">");
                 }
             }
-            assertThat(set.node(2).number("offset")).isEqualTo(set.node(0).number("offset"));
+            Awaitility.await("the end of the chain has the master's offset")
+                    .until(() -> set.node(2).number("offset") == set.node(0).number("offset"));
         }
     }
 

@@ -73,7 +73,7 @@ final class UnnoticedSwitchoverIT {
                         longTimeouts.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
                 .toArray(String[]::new);
         MasterPortSet cluster = new MasterPortSet(directory, 3, directives);
-        cluster.awaitHeartbeats();
+        cluster.set.awaitHeartbeats();
         cluster.set.elect(1, 0);
         cluster.set.awaitSynced(0);
         service = cluster.ports.getFirst();

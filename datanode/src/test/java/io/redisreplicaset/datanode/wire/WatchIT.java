@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,12 @@ final class WatchIT {
         throw new AssertionError("no '" + event + "', only " + passed);
     }
 
+    /// Waits for a `peer` event that reports this silence. Skips events about other peers and earlier delays.
+    static void awaitSilentPeer(Wire watch, String peer, long millis) {
+        Awaitility.await(peer + " is reported as silent")
+                .until(() -> awaitEvent(watch, "peer").status.silenceMillis(peer) >= millis);
+    }
+
     private static void awaitRole(Wire watch, String role) {
         Push push = awaitEvent(watch, "role");
         while (!push.status("role").equals(role)) {
@@ -69,8 +76,9 @@ final class WatchIT {
             // A busy machine can delay single pushes, so require only three timely pushes in a row.
             for (int i = 0; i < 20 && inTime < 3; i++) {
                 Optional<Push> received = watch.poll(Duration.ofMillis(1500)).map(WatchIT::push);
-                received.ifPresent(push -> assertThat(push.event).isEqualTo("alive"));
-                inTime = received.isPresent() ? inTime + 1 : 0;
+                // A main thread that is descheduled for 100 ms causes `busy` events, which do not count.
+                received.ifPresent(push -> assertThat(push.event).isIn("alive", "busy"));
+                inTime = received.filter(push -> push.event.equals("alive")).isPresent() ? inTime + 1 : 0;
             }
             assertThat(inTime).as("in time, one after the other").isEqualTo(3);
         }
@@ -117,16 +125,10 @@ final class WatchIT {
                 Wire watch = watching(set.node(1))) {
             set.elect(1, 0);
             set.awaitSynced(0);
+            set.awaitHeartbeats();
             Member silent = set.node(0);
             silent.process().signal("STOP");
-            boolean isSuspected = false;
-            long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-            while (!isSuspected && System.nanoTime() < deadline) {
-                Push push = awaitEvent(watch, "peer");
-                isSuspected = push.status.rows("peers").stream()
-                        .anyMatch(peer -> peer.get(0).equals("kv-0") && Long.parseLong(peer.get(4)) >= 400);
-            }
-            assertThat(isSuspected).isTrue();
+            awaitSilentPeer(watch, "kv-0", 400);
             silent.process().signal("CONT");
         }
     }
@@ -139,7 +141,7 @@ final class WatchIT {
             set.elect(1, 0);
             client.callText("SET", "key", "value");
             set.node(0).fence(2, MemberSet.COORDINATOR);
-            assertThat(client.isClosedWithin(Duration.ofSeconds(5))).isTrue();
+            assertThat(client.isClosedWithin(Server.TIMEOUT)).isTrue();
             // Skip the earlier pushes: the first fencing, and the `alive` events sent as master.
             awaitRole(watch, "master");
             awaitRole(watch, "fenced");
@@ -159,6 +161,7 @@ final class WatchIT {
                 assertThat(awaitEvent(watch, "shutdown").status("shuttingDown")).isEqualTo("1");
                 // The master keeps serving until it is replaced.
                 assertThat(client.callText("SET", "key", "other")).isEqualTo("OK");
+                set.node(1).process().awaitSyncedWith(set.node(0).process());
                 set.replaceMaster(set.node(0), 2, 1);
                 assertThat(set.node(0).process().exitCode()).isZero();
             }
