@@ -13,14 +13,21 @@ public final class FreePorts {
     private static final int PORTS = 12_000 / TestFork.MAX_FORKS;
     private static final int LOWEST = 20_000 + TestFork.index() * PORTS;
     private static final int TRIES = 200;
-    private static final Random RANDOM = new Random();
+
+    /// The offset from `LOWEST` at which the next search starts.
+    private static int cursor = new Random().nextInt(PORTS);
 
     private FreePorts() {}
 
-    /// Returns the first of `count` consecutive free ports.
-    public static int findConsecutive(int count) {
+    /// Returns the first of `count` consecutive free ports. Successive calls advance through the range, because
+    /// the process that got the previous ports may not have bound them yet.
+    public static synchronized int findConsecutive(int count) {
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            int first = LOWEST + RANDOM.nextInt(PORTS - count);
+            if (cursor + count > PORTS) {
+                cursor = 0;
+            }
+            int first = LOWEST + cursor;
+            cursor += count;
             if (areFree(first, count)) {
                 return first;
             }

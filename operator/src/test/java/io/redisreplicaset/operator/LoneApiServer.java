@@ -21,7 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -29,7 +28,6 @@ import org.awaitility.Awaitility;
 /// it accepts and rejects. Both stop when the tests end.
 public final class LoneApiServer implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofSeconds(90);
-    private static final Duration STOP_DEADLINE = Duration.ofSeconds(10);
 
     private final Deque<Process> processes = new ConcurrentLinkedDeque<>();
     private final Path directory;
@@ -66,7 +64,8 @@ public final class LoneApiServer implements AutoCloseable {
                 "--secure-port=" + port,
                 "--token-auth-file=" + tokens,
                 "--authorization-mode=RBAC",
-                "--service-cluster-ip-range=10.0.0.0/24",
+                // No garbage collector runs, so the Services of all earlier tests keep their addresses.
+                "--service-cluster-ip-range=10.0.0.0/16",
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-signing-key-file=" + key,
                 "--service-account-key-file=" + key,
@@ -122,16 +121,7 @@ public final class LoneApiServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         while (!processes.isEmpty()) {
-            Process process = processes.pop();
-            process.destroy();
-            try {
-                if (!process.waitFor(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
-                    end(process);
-                }
-            } catch (InterruptedException e) {
-                end(process);
-                Thread.currentThread().interrupt();
-            }
+            end(processes.pop());
         }
         Runtime.getRuntime().removeShutdownHook(shutdownHook);
         try (Stream<Path> files = Files.walk(directory)) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -39,12 +38,7 @@ final class AutoGrowIT {
                     .create("{replicas: 1, persistence:"
                             + " {enabled: true, size: 8Mi, storageClassName: filling, autoGrow: {maxSize: 1Gi}}}");
             here.set().awaitRunning();
-            pvc().editStatus(pvc -> pvc.edit()
-                    .withStatus(new PersistentVolumeClaimStatusBuilder()
-                            .withPhase("Bound")
-                            .addToCapacity("storage", new Quantity("8Mi"))
-                            .build())
-                    .build());
+            StatusPatches.bind(pvc());
             assertThat(here.eventMessages("DiskFilling")).isEmpty();
 
             Files.write(disks.resolve("cache-0/ballast"), new byte[7 << 20]);

@@ -128,7 +128,8 @@ final class BackupIT {
         copy.patch("{bootstrap: {fromBackup: {sha256: null}}}");
 
         copy.awaitRunning();
-        assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE"));
     }
 
     private String fill() {

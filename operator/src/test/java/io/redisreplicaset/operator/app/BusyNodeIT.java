@@ -34,10 +34,11 @@ final class BusyNodeIT {
                             .filteredOn(DataNodeStatus::busy)
                             .extracting(DataNodeStatus::name)
                             .contains(stuck));
-            await().atMost(TIMEOUT).until(() -> set.reasons().contains("BusyNodeRestarted"));
-            assertThat(set.reasons()).contains("NodeBusy");
-            assertThat(here.eventMessages("FailoverStarted"))
-                    .contains(stuck + " is busy with a command, for longer than the busy timeout of 3000 ms");
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(set.reasons()).contains("NodeBusy", "BusyNodeRestarted");
+                assertThat(here.eventMessages("FailoverStarted"))
+                        .contains(stuck + " is busy with a command, for longer than the busy timeout of 3000 ms");
+            });
             set.awaitRunning();
             assertThat(set.master()).isNotEqualTo(stuck);
             assertThat(set.status().durability()).isEqualTo(Durability.QUORUM);

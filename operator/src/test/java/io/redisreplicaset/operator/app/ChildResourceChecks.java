@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -79,12 +78,7 @@ record ChildResourceChecks(OperatedSet set) {
 
     /// Binds the PVC with its requested capacity, as a storage driver would.
     private void provide(int ordinal) {
-        PersistentVolumeClaim dataPvc = dataPvc(ordinal);
-        dataPvc.setStatus(new PersistentVolumeClaimStatusBuilder()
-                .withPhase("Bound")
-                .withCapacity(dataPvc.getSpec().getResources().getRequests())
-                .build());
-        set.client().resource(dataPvc).updateStatus();
+        StatusPatches.bind(set.client().resource(dataPvc(ordinal)));
     }
 
     private void awaitStorage(String reason, String... requests) {

@@ -40,7 +40,8 @@ final class ClientAccessIT {
             set.create("{replicas: 1, %s, %s}".formatted(BASE, OPEN));
             set.awaitRunning();
             assertThat(anonymously("cache-0", "SET", "key", "kept")).isEqualTo("OK");
-            assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-0");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-0"));
 
             set.patch("{replicas: 2}");
             await().atMost(TIMEOUT)
@@ -86,24 +87,15 @@ final class ClientAccessIT {
             assertThat(client.v1().events().inNamespace(NAMESPACE).list().getItems())
                     .anyMatch(event -> event.getMessage().contains("Service taken"));
         });
-        assertThat(selectedBy(here, "cache-all")).containsExactlyInAnyOrder("cache-0", "cache-1");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(selectedBy(here, "cache-all")).containsExactlyInAnyOrder("cache-0", "cache-1"));
         assertThat(anonymously("cache-1", "SET", "key", "proxied")).isEqualTo("OK");
         assertThat(anonymously("cache-1", "FLUSHALL")).startsWith("-NOPERM");
         assertThat(anonymously("cache-1", "REPLICASET", "PROFILE")).startsWith("-NOPERM");
         assertThat(anonymously("cache-1", "AUTH", "default", "anything")).isEqualTo("OK");
 
-        client.services()
-                .inNamespace(NAMESPACE)
-                .withName("cache-all")
-                .editStatus(service -> service.edit()
-                        .editStatus()
-                        .editLoadBalancer()
-                        .addNewIngress()
-                        .withHostname("lb.example.com")
-                        .endIngress()
-                        .endLoadBalancer()
-                        .endStatus()
-                        .build());
+        StatusPatches.assignLoadBalancer(
+                client.services().inNamespace(NAMESPACE).withName("cache-all"), "lb.example.com");
         await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(NodeSecret.password(here.secret("cache-connection"), "external-host"))
                     .contains("lb.example.com");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -98,13 +97,7 @@ final class CorrectionsIT {
     }
 
     private void takeBackARefusedExpansion(OperatedNamespace here) {
-        pvc(here)
-                .editStatus(pvc -> pvc.edit()
-                        .withStatus(new PersistentVolumeClaimStatusBuilder()
-                                .withPhase("Bound")
-                                .addToCapacity("storage", new Quantity("1Gi"))
-                                .build())
-                        .build());
+        StatusPatches.bind(pvc(here));
         here.set().patch("{persistence: {size: 100Gi}}");
         awaitStorage(here, ConditionStatus.FALSE);
 

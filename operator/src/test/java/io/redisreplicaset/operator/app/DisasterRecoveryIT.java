@@ -461,9 +461,11 @@ final class DisasterRecoveryIT {
                     .as("%s: %s", set.name(), now.getStatus().phaseReason())
                     .isEqualTo(Phase.RUNNING);
             assertThat(now.getStatus().readyReplicas()).isEqualTo(1);
+            Pod pod = pod(set);
+            assertThat(pod).isNotNull();
             assertThat(endpoints(set))
                     .extracting(endpoint -> endpoint.getTargetRef().getUid())
-                    .containsExactly(pod(set).getMetadata().getUid());
+                    .containsExactly(pod.getMetadata().getUid());
         });
     }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// restarts the process when it exits, and reports the pod status to the API server.
 @NullMarked
 final class FakeKubelet implements AutoCloseable {
-    private static final Duration SYNC_PERIOD = Duration.ofMillis(50);
+    private static final Duration SYNC_PERIOD = Duration.ofMillis(100);
     private static final String ADMIN = ":9121/readyz";
 
     /// Matches the pod's readiness probe, so a process that stalls briefly stays ready.

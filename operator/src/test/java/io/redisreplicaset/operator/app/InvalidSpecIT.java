@@ -46,6 +46,10 @@ final class InvalidSpecIT {
             assertThat(refused.message()).startsWith("spec.config[requirepass]: wanted");
 
             here.failOver();
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(set.roles()).containsEntry(first, "replica");
+                assertThat(set.status().readyReplicas()).isEqualTo(3);
+            });
             set.annotate("switchover-to", first);
             await().atMost(TIMEOUT).until(() -> first.equals(set.status().master()));
             await().atMost(TIMEOUT).until(() -> set.status().readyReplicas() == 3);

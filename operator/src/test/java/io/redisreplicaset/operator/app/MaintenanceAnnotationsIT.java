@@ -32,9 +32,9 @@ final class MaintenanceAnnotationsIT {
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 assertThat(set.status().phaseReason()).contains(fenced + " is fenced");
                 assertThat(set.roles()).containsEntry(fenced, "fenced").containsValue("master");
+                assertThat(set.masterEndpoint()).isEqualTo(set.master()).isNotEqualTo(fenced);
             });
             String master = set.master();
-            assertThat(set.masterEndpoint()).isEqualTo(master).isNotEqualTo(fenced);
 
             // An approval that is left from an earlier update.
             set.annotate("approve-master-update", set.status().revision());

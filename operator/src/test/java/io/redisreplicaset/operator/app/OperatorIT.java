@@ -222,11 +222,13 @@ final class OperatorIT {
                             .hasSize(3)
                             .allMatch(pod -> image(pod).equals(image)));
             set.awaitRunning();
+            await("the watch").atMost(TIMEOUT).until(() -> made.contains(master + " " + image));
         }
         assertThat(made.getFirst()).isEqualTo(lost + " " + old);
         assertThat(made.getLast()).isEqualTo(master + " " + image);
         assertThat(made).hasSize(4);
-        assertThat(set.status().image()).isEqualTo(image);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(set.status().image()).isEqualTo(image));
     }
 
     private static String image(Pod pod) {

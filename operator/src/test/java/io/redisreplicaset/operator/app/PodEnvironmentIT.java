@@ -114,18 +114,7 @@ final class PodEnvironmentIT {
                             .getArgs())
                     .containsExactly("b");
 
-            client.services()
-                    .inNamespace(name)
-                    .withName("cache")
-                    .editStatus(service -> service.edit()
-                            .editStatus()
-                            .editLoadBalancer()
-                            .addNewIngress()
-                            .withHostname("lb.example.com")
-                            .endIngress()
-                            .endLoadBalancer()
-                            .endStatus()
-                            .build());
+            StatusPatches.assignLoadBalancer(client.services().inNamespace(name).withName("cache"), "lb.example.com");
             await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .untilAsserted(

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ final class BackupE2E {
         copy.awaitReasons("RestoreCompleted");
         CLUSTER.kubectl("wait", "--for=condition=Completed", "--timeout=120s", "rrsbackup", "--all");
         CLUSTER.kubectl("wait", "--for=condition=BackedUp", "--timeout=120s", "rrs/ledger");
-        assertThat(CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
-                .isPositive();
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
+                        .isPositive());
     }
 }

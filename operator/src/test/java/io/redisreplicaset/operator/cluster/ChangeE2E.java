@@ -115,8 +115,9 @@ final class ChangeE2E {
         await().atMost(UserSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.events())
                         .anySatisfy(event -> assertThat(event.getMessage()).contains("code 1", "transport")));
-        assertThat(set.pods().stream().filter(pod -> Readiness.getInstance().isReady(pod)))
-                .hasSize(2);
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(set.pods().stream().filter(pod -> Readiness.getInstance().isReady(pod)))
+                        .hasSize(2));
 
         set.patch("{\"config\": " + (before.isEmpty() ? "null" : "{\"transport\": null}") + "}");
         set.awaitRunning(3);

@@ -56,8 +56,9 @@ final class TlsE2E {
             assertThat(tls(set).certificate()).isNotEqualTo(first.certificate());
             assertThat(writer.reconnects()).isEqualTo(reconnects);
             assertThat(set.podUids()).isEqualTo(pods);
-            assertThat(CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
-                    .isGreaterThanOrEqualTo((double) tls(set).notAfter().getEpochSecond());
+            await().atMost(UserSet.TIMEOUT)
+                    .untilAsserted(() -> assertThat(CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
+                            .isGreaterThanOrEqualTo((double) tls(set).notAfter().getEpochSecond()));
 
             killTheMaster(set, writer);
             assertThat(writer.lost()).isEmpty();

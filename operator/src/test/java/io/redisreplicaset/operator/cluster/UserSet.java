@@ -49,6 +49,7 @@ public final class UserSet {
     private static final int SENTINEL = 26379;
     private static final int HTTPS = 443;
     private static final int REACHABLE_MILLIS = 500;
+    private static final int REPLY_MILLIS = 20_000;
 
     private final KubernetesCluster cluster;
     private final String name;
@@ -190,7 +191,8 @@ public final class UserSet {
                 .list()
                 .getItems()
                 .stream()
-                .flatMap(slice -> slice.getEndpoints().stream())
+                .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
+                .flatMap(List::stream)
                 .map(endpoint -> endpoint.getTargetRef().getName())
                 .toList();
     }
@@ -322,6 +324,7 @@ public final class UserSet {
                                 endpointAddress,
                                 DefaultJedisClientConfig.builder()
                                         .password(password())
+                                        .socketTimeoutMillis(REPLY_MILLIS)
                                         .build()),
                         Jedis::isConnected);
     }

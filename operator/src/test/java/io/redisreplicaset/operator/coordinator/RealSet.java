@@ -101,7 +101,7 @@ final class RealSet {
         return store.record().master().map(master -> master.node().name()).orElse("");
     }
 
-    /// Waits until the master of the recorded epoch accepts writes and all other nodes are synced replicas.
+    /// Waits until all nodes vote, the master of the recorded epoch accepts writes, and the replicas are synced.
     void awaitHealthy() {
         await("a healthy set")
                 .atMost(ofSeconds(90))
@@ -113,6 +113,7 @@ final class RealSet {
     private boolean isHealthy() {
         SetRecord record = store.record();
         if (record.master().isEmpty()
+                || record.config().size() != NODES
                 || record.attempt().isPresent()
                 || record.unfinished().isPresent()) {
             return false;

@@ -100,8 +100,7 @@ final class InstallIT {
                         "create events.k8s.io/events market",
                         "create coordination.k8s.io/leases redisreplicaset-system",
                         "update coordination.k8s.io/leases redisreplicaset-system redisreplicaset-operator")
-                .map(access -> dynamicTest(
-                        access, () -> assertThat(mayOperator(access)).isTrue()));
+                .map(access -> dynamicTest(access, () -> awaitAllowed(access)));
     }
 
     @TestFactory
@@ -122,6 +121,11 @@ final class InstallIT {
                         "create rbac.authorization.k8s.io/roles market")
                 .map(access -> dynamicTest(
                         access, () -> assertThat(mayOperator(access)).isFalse()));
+    }
+
+    /// Polls, because the API server authorizes from a cache of the roles.
+    private static void awaitAllowed(String access) {
+        Awaitility.await(access).pollDelay(Duration.ZERO).until(() -> mayOperator(access));
     }
 
     /// @param access `verb group/resource[/subresource] namespace [name]`
@@ -163,6 +167,7 @@ final class InstallIT {
             // A CRD that was just created is not served at once.
             Awaitility.await(object.getKind() + " " + object.getMetadata().getName())
                     .atMost(Duration.ofSeconds(30))
+                    .pollDelay(Duration.ofMillis(isDryRun ? 0 : 100))
                     .ignoreExceptionsMatching(
                             e -> String.valueOf(e.getMessage()).contains("404"))
                     .until(() -> client().resource(object).patch(context) != null);

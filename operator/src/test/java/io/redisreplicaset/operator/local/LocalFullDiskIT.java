@@ -41,7 +41,7 @@ final class LocalFullDiskIT {
                 set.awaitPrinted("The disk of cache-0 fails: No space left on device");
                 set.awaitThat("another master", () -> !set.master().equals("cache-0"));
                 write(set, "after");
-                assertThat(set.hasPrinted("SwitchoverCompleted")).isTrue();
+                set.awaitPrinted("SwitchoverCompleted");
                 assertThat(set.hasPrinted("FailoverStarted")).isFalse();
             } finally {
                 set.stop();

@@ -23,7 +23,7 @@ final class LocalFullMemoryIT {
             assertThat(TestNodeClient.ask(set.port(), "SET", "more", "x")).contains("OOM");
 
             set.awaitPrinted("Raise maxmemory in spec.config, for example to 48mb");
-            assertThat(has(set, "MemoryAvailable", ConditionStatus.FALSE)).isTrue();
+            set.awaitThat("full memory", () -> has(set, "MemoryAvailable", ConditionStatus.FALSE));
             set.awaitThat("Ready", () -> has(set, "Ready", ConditionStatus.TRUE));
 
             set.save(RunningSet.spec(2, "config: {maxmemory: 48mb}"));

@@ -81,12 +81,13 @@ final class LocalRunIT {
     @Test
     void it_is_shown_in_the_columns_of_kubectl_with_its_nodes() {
         set.rewindOutput();
-        assertThat(set.printed())
-                .anyMatch(line -> line.matches(
-                        "NAME +REPLICAS +READY +MASTER +PHASE +AGE +EPOCH +DURABILITY +TOPOLOGY +LAST-FAILOVER"))
-                .anyMatch(line -> line.matches("cache +3 +3 +cache-\\d +Running +\\S+ +\\d+ +Async +Star.*"))
-                .anyMatch(line -> line.matches(" {2}NODE +ROLE +UPSTREAM +READY +LINK +PORT +PID"))
-                .anyMatch(line -> line.matches(" {2}cache-\\d +replica +cache-\\d +true +up +\\d+ +\\d+"));
+        await().atMost(RunningSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(set.printed())
+                        .anyMatch(line -> line.matches(
+                                "NAME +REPLICAS +READY +MASTER +PHASE +AGE +EPOCH +DURABILITY +TOPOLOGY +LAST-FAILOVER"))
+                        .anyMatch(line -> line.matches("cache +3 +3 +cache-\\d +Running +\\S+ +\\d+ +Async +Star.*"))
+                        .anyMatch(line -> line.matches(" {2}NODE +ROLE +UPSTREAM +READY +LINK +PORT +PID"))
+                        .anyMatch(line -> line.matches(" {2}cache-\\d +replica +cache-\\d +true +up +\\d+ +\\d+")));
         assertThat(set.stderrLines()).isEmpty();
     }
 
@@ -107,6 +108,7 @@ final class LocalRunIT {
         set.awaitThat("all in their places", () -> upstreams().equals(star(3)));
         set.awaitHealthy(3);
         assertThat(TestNodeClient.ask(set.nodePort(killed), "GET", "before")).isEqualTo("it");
+        set.awaitPrinted("FailoverCompleted");
         assertThat(set.printed())
                 .anyMatch(
                         line -> line.contains("Warning  NodeFailed") && line.contains(killed + " exited with signal 9"))
@@ -136,7 +138,8 @@ final class LocalRunIT {
         set.awaitThat("all in their places", () -> upstreams().equals(star(3)));
         set.awaitHealthy(3);
         assertThat(set.pidOf(frozen)).as("the same process").isEqualTo(pid);
-        assertThat(TestNodeClient.ask(set.nodePort(frozen), "GET", "meanwhile")).isEqualTo("it");
+        await().atMost(RunningSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(TestNodeClient.ask(set.nodePort(frozen), "GET", "meanwhile")).isEqualTo("it"));
     }
 
     @Test
@@ -180,7 +183,7 @@ final class LocalRunIT {
 
         set.awaitHealthy(2);
         assertThat(set.master()).isNotEqualTo(last);
-        assertThat(set.printed()).anyMatch(line -> line.contains("scale-down of the master's node"));
+        set.awaitPrinted("scale-down of the master's node");
     }
 
     @Test
@@ -285,7 +288,9 @@ final class LocalRunIT {
     @Test
     void a_state_that_cannot_be_written_keeps_the_set_as_it_is_and_is_written_when_it_can() throws IOException {
         String master = set.master();
-        Path inTheWay = Files.createDirectory(set.dataDirectory().resolve("state.json.new"));
+        Path inTheWay = set.dataDirectory().resolve("state.json.new");
+        // A file of this name exists while the state is being written.
+        set.awaitThat("a directory in the way", () -> inTheWay.toFile().mkdir());
 
         UnixSignal.KILL.to(set.pidOf(master));
         set.awaitPrinted("ReconcileFailed");

@@ -41,6 +41,7 @@ final class RunningSet {
 
     private static final int PORTS = 130;
     private static final String SET = "cache";
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     private final Path directory;
     private final int port;
@@ -179,7 +180,7 @@ final class RunningSet {
         Path file = dataDirectory().resolve("state.json");
         try {
             return Files.exists(file)
-                    ? new KubernetesSerialization()
+                    ? SERIALIZATION
                             .unmarshal(Files.readString(file), StateFile.State.class)
                             .status()
                     : RedisReplicaSetStatus.empty();
