@@ -39,7 +39,7 @@ final class ArchitectureTest {
             row("memory", "buffer", "linux"),
             row("structure", "memory", "text"),
             row("value", "memory", "structure", "text"),
-            row("keyspace", "buffer", "memory", "structure", "text", "value"),
+            row("keyspace", "buffer", "memory", "slots", "structure", "text", "value"),
             row("login", "acl"),
             row("tls", "config", "failure", "text"),
             row("acl", "resp", "text"),
@@ -63,6 +63,7 @@ final class ArchitectureTest {
                     "resp",
                     "script",
                     "sentinel",
+                    "slots",
                     "text",
                     "value"),
             row(
@@ -81,6 +82,7 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "script",
+                    "slots",
                     "source",
                     "structure",
                     "text",
@@ -154,7 +156,7 @@ final class ArchitectureTest {
     /// before it.
     private static final Map<String, List<String>> LAYERS = Map.of(
             "command",
-            List.of("stats", "spec", "client", "notify", "", "family"),
+            List.of("stats", "spec", "client", "notify", "cluster", "", "family"),
             "engine",
             List.of(
                     "port",

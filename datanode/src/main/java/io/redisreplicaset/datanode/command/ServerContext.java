@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.notify.Invalidations;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.notify.PubSub;
@@ -21,6 +22,8 @@ public interface ServerContext {
     CommandTable commands();
 
     PubSub pubSub();
+
+    ClusterState cluster();
 
     /// The commands available to this client. The data port and the Sentinel port each have their own.
     CommandTable commandsOf(Client client);

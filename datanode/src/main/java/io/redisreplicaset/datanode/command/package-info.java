@@ -15,6 +15,7 @@
 /// | `spec` | Command metadata: arity, flags, key positions, ACL categories and documentation |
 /// | `client` | A connected client and its state: transaction, subscriptions, watched keys, blocking |
 /// | `notify` | Notifies clients of changes: Pub/Sub, WATCH, blocked keys, client-side caching |
+/// | `cluster` | Cluster mode: the slots that this data node serves, redirects and the topology |
 /// | `family.shared` | Argument parsing and logic that several command families share |
 ///
 /// | file | responsibility |

@@ -339,6 +339,9 @@ public final class Directives {
     /// The copy is needed because Kubernetes updates the mounted configuration file only after a delay.
     public static final Directive<String> REPLICASET_PROFILE_COPY = text("replicaset-profile-copy", "", Change.START);
 
+    /// The index of this node's shard in a sharded set, which turns on cluster mode; -1 for none.
+    public static final Directive<Long> REPLICASET_SHARD = integer("replicaset-shard", -1, -1, 63, Change.START);
+
     public static final Directive<String> REPLICASET_DURABILITY =
             choice("replicaset-durability", "async", Change.START, "async", "quorum", "quorum-fsync");
     public static final Directive<Long> REPLICASET_DETECTION_MILLIS =

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Directives that are accepted but ignored, so that a `redis.conf` written for Redis 7.4 loads. They tune features
-/// that are either absent (cluster mode) or always on.
+/// that are either absent (the cluster bus) or always on.
 ///
 /// A value that the server cannot honor, such as `cluster-enabled yes`, is rejected.
 final class IgnoredDirectives {
@@ -35,7 +35,7 @@ final class IgnoredDirectives {
         yesNo("use-exit-on-panic", false);
         yesNo("dynamic-hz", true);
         alwaysOn("io-threads-do-reads", null, false);
-        add("cluster-enabled", null, new ValueType.Only("no", "this node has no cluster mode"), "no");
+        add("cluster-enabled", null, new ValueType.Only("no", "use a RedisShardedSet for cluster mode"), "no");
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));

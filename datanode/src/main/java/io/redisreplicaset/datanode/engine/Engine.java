@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.engine.clients.ClientHandoff;
 import io.redisreplicaset.datanode.engine.clients.ConnectionLimit;
 import io.redisreplicaset.datanode.engine.clients.IdleClients;
 import io.redisreplicaset.datanode.engine.clients.IsolatedClients;
+import io.redisreplicaset.datanode.engine.clients.LostSlotClients;
 import io.redisreplicaset.datanode.engine.clients.ParkedClients;
 import io.redisreplicaset.datanode.engine.clients.UnblockedClients;
 import io.redisreplicaset.datanode.engine.dispatch.Admission;
@@ -92,6 +93,7 @@ public final class Engine {
     private final BlockedClients blocked;
     private final ClientHandoff clientHandoff;
     private final IsolatedClients isolated;
+    private final LostSlotClients lostSlotClients;
     private final InfoReport info;
     private final EngineControl control;
     private final MemoryReclaimer reclaimer;
@@ -160,6 +162,7 @@ public final class Engine {
                 writePath,
                 memoryLimits,
                 clientState.access(),
+                core.cluster(),
                 eviction::evictIfNeeded);
         this.node = new EngineServerContext(core, commands, ports, this::control, this::scripts);
         CommandTimeLimit timeLimit =
@@ -184,6 +187,7 @@ public final class Engine {
                 ports,
                 pause,
                 admission,
+                core.cluster(),
                 new ServiceOfParked(),
                 unblocked);
         this.blocked = new BlockedClients(
@@ -196,6 +200,7 @@ public final class Engine {
                 parked,
                 unblocked);
         this.clientHandoff = new ClientHandoff(env.clock(), env.log(), writePath, clientState, node);
+        this.lostSlotClients = new LostSlotClients(node, blocked);
         this.isolated = new IsolatedClients(writePath.replyGate(), clientState.clients(), ports.state(), blocked);
         ScriptMember member = ports.state().gate().scriptMember().orElse(null);
         ScriptWatch watch = new ScriptWatch(
@@ -533,6 +538,7 @@ public final class Engine {
         for (EventLoopTask part : ports.tasks()) {
             part.endOfIteration(now);
         }
+        lostSlotClients.release();
         blocked.serve();
         blocked.expire(now);
         parked.serve(now);

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandLogs;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.family.AllCommands;
 import io.redisreplicaset.datanode.command.notify.Invalidations;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
@@ -57,6 +58,7 @@ public final class EngineCore {
     private final WritePath writePath;
     private final MemoryLimits memoryLimits;
     private final ClientState clientState;
+    private final ClusterState cluster;
     private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
 
     /// @param random a cryptographically secure random generator, for node ids and replication ids
@@ -82,7 +84,9 @@ public final class EngineCore {
                 new NodeIdentity(env.newId(), clock.unixMillis()));
         ClientRegistry clients = new ClientRegistry(this::hasHeapForRequests);
         DatasetState state = new DatasetState();
-        clientState = newClientState(env, clients);
+        clientState = newClientState(env, clients, keyspace);
+        int shard = (int) settings.getLong(Directives.REPLICASET_SHARD);
+        cluster = new ClusterState(shard, keyspace, clientState.invalidations(), clock::nanos);
         writePath = newWritePath(env, allocator, clients, state);
         memoryLimits = newMemoryLimits(env, keyspace, writePath, clients, freeHeap);
         dataset = new Dataset(
@@ -94,13 +98,13 @@ public final class EngineCore {
                 clock);
     }
 
-    private static ClientState newClientState(Environment env, ClientRegistry clients) {
+    private static ClientState newClientState(Environment env, ClientRegistry clients, Keyspace keyspace) {
         PubSub pubSub = new PubSub(clients.queryBufferBudget());
         Invalidations invalidations = new Invalidations(clients);
         return new ClientState(
                 clients,
                 pubSub,
-                new KeyspaceEvents(pubSub),
+                new KeyspaceEvents(pubSub, keyspace.slotFilter()::hides),
                 new WatchTable(clients.queryBufferBudget(), invalidations),
                 invalidations,
                 new AccessControl(AllCommands.known(), env.settings(), env.clock()::unixMillis, env.random()));
@@ -167,5 +171,9 @@ public final class EngineCore {
 
     public ClientState clientState() {
         return clientState;
+    }
+
+    public ClusterState cluster() {
+        return cluster;
     }
 }

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.SnapshotControl;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.ClientRegistry;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.notify.Invalidations;
 import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.notify.PubSub;
@@ -64,6 +65,11 @@ final class EngineServerContext implements ServerContext {
     @Override
     public CommandTable commands() {
         return commands;
+    }
+
+    @Override
+    public ClusterState cluster() {
+        return core.cluster();
     }
 
     @Override

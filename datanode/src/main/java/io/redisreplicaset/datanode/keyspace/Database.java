@@ -30,6 +30,7 @@ public final class Database {
     private final ExpiryIndex expiring;
     private final ExpiryIndex expiringHashes;
     private LinearHashTable table;
+    private SlotCounts slotCounts;
     private int locallyExpiring;
     private boolean hasRemovedKeys;
 
@@ -42,6 +43,7 @@ public final class Database {
         this.access = parts.access();
         this.strings = new Strings(this, memory, records);
         this.scratchView = new StoredKey(memory);
+        this.slotCounts = new SlotCounts(parts.slotFilter());
         this.table = databases.table(index);
         this.expiring = new ExpiryIndex(views, records, databases.expiring(index));
         this.expiringHashes = new ExpiryIndex(views, parts.hashPositions(), databases.expiringHashes(index));
@@ -50,7 +52,8 @@ public final class Database {
     /// Rebinds this database to its new contents after a flush, swap or load.
     ///
     /// @param itsLocallyExpiring how many of the new keys a writable replica must expire itself
-    void refresh(Databases databases, int itsLocallyExpiring) {
+    void refresh(Databases databases, int itsLocallyExpiring, SlotCounts itsSlotCounts) {
+        slotCounts = itsSlotCounts;
         locallyExpiring = itsLocallyExpiring;
         hasRemovedKeys = false;
         table = databases.table(index);
@@ -64,6 +67,29 @@ public final class Database {
 
     public long size() {
         return table.size();
+    }
+
+    /// The number of keys that are not [hidden][SlotFilter].
+    public long visibleSize() {
+        return size() - slotCounts.hiddenKeys();
+    }
+
+    /// The number of keys in a hash slot, hidden or not; 0 outside cluster mode.
+    public int keysInSlot(int hashSlot) {
+        return slotCounts.keysIn(hashSlot);
+    }
+
+    public boolean isHidden(StoredKey key) {
+        return slotCounts.isHidden(key);
+    }
+
+    /// Whether expiry and eviction must skip the key: see [SlotFilter].
+    public boolean isPinned(StoredKey key) {
+        return slotCounts.isPinned(key);
+    }
+
+    SlotCounts slotCounts() {
+        return slotCounts;
     }
 
     /// The number of keys that the hash table holds without growing.
@@ -315,6 +341,7 @@ public final class Database {
         }
         locallyExpiring += key.expiresLocally() ? 1 : 0;
         table.add(key.hash(hashing), key.record());
+        slotCounts.count(key, 1);
         return key;
     }
 
@@ -366,6 +393,7 @@ public final class Database {
         int hash = key.hash(hashing);
         table.remove(hash, table.slotOf(hash, key.record()));
         hasRemovedKeys = true;
+        slotCounts.count(key, -1);
         if (key.hasExpiry()) {
             expiring.remove(expiring.positionOf(key.record()));
         }

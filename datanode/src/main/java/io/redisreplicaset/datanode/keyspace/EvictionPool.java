@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class EvictionPool {
     private static final int MAX_REMEMBERED = 16;
 
+    /// How many pinned keys ([SlotFilter]) in a row make one sample give up.
+    private static final int MAX_PINNED_DRAWS = 128;
+
     /// A key to evict, and its database.
     public record Victim(Database database, StoredKey key) {}
 
@@ -49,7 +52,13 @@ public final class EvictionPool {
     }
 
     private static @Nullable StoredKey sampleKey(Database database, EvictionPolicy policy, RandomGenerator random) {
-        return policy.isVolatile() ? database.expiring().random(random) : database.sample(random);
+        for (int draw = 0; draw < MAX_PINNED_DRAWS && database.visibleSize() > 0; draw++) {
+            StoredKey key = policy.isVolatile() ? database.expiring().random(random) : database.sample(random);
+            if (key == null || !database.isPinned(key)) {
+                return key;
+            }
+        }
+        return null;
     }
 
     private @Nullable Victim randomVictim(EvictionPolicy policy) {
@@ -81,7 +90,9 @@ public final class EvictionPool {
     private @Nullable Victim stillThere(Candidate candidate, EvictionPolicy policy) {
         Database database = keyspace.database(candidate.key.database());
         StoredKey key = database.find(candidate.key);
-        return key == null || (policy.isVolatile() && !key.hasExpiry()) ? null : new Victim(database, key);
+        return key == null || database.isPinned(key) || (policy.isVolatile() && !key.hasExpiry())
+                ? null
+                : new Victim(database, key);
     }
 
     /// Samples keys from every database into the pool of eviction candidates.

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.datanode.structure.Databases;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.EncodingLimits;
@@ -34,7 +35,8 @@ public final class Keyspace {
                         new KeyViews(memory),
                         new AccessClock(random),
                         new ExpiringHashPositions(memory),
-                        new WriteReservation(memory)),
+                        new WriteReservation(memory),
+                        new SlotFilter()),
                 new LazyFreeQueue(memory, records),
                 count);
         contents.activate();
@@ -88,6 +90,24 @@ public final class Keyspace {
         return total;
     }
 
+    /// The number of keys in these hash slots, in all databases and hidden or not.
+    public long keysIn(SlotSet slots) {
+        return databases.stream()
+                .filter(database -> database.size() > 0)
+                .flatMapToLong(database -> slots.stream().mapToLong(database::keysInSlot))
+                .sum();
+    }
+
+    public SlotFilter slotFilter() {
+        return parts.slotFilter();
+    }
+
+    /// Sets the [SlotFilter]. The first call starts counting keys per slot, so it must precede the first key.
+    public void filterSlots(SlotSet hidden, SlotSet held) {
+        parts.slotFilter().update(hidden, held);
+        databases.forEach(database -> database.slotCounts().recountHidden());
+    }
+
     /// A counter for detecting new hashes with field TTLs. It grows whenever a hash gets its first field TTL.
     public long fieldTtlVersion() {
         return parts.hashPositions().count();
@@ -132,7 +152,7 @@ public final class Keyspace {
         if (removed > 0) {
             lazyFree.add(contents.empty(database.index()));
         }
-        database.refresh(contents, 0);
+        database.refresh(contents, 0, new SlotCounts(parts.slotFilter()));
         return removed;
     }
 
@@ -152,8 +172,10 @@ public final class Keyspace {
         if (first != second) {
             contents.swap(first, second);
             int ofFirst = databases.get(first).locallyExpiringSize();
-            databases.get(first).refresh(contents, databases.get(second).locallyExpiringSize());
-            databases.get(second).refresh(contents, ofFirst);
+            SlotCounts countsOfFirst = databases.get(first).slotCounts();
+            Database other = databases.get(second);
+            databases.get(first).refresh(contents, other.locallyExpiringSize(), other.slotCounts());
+            other.refresh(contents, ofFirst, countsOfFirst);
         }
     }
 
@@ -176,7 +198,10 @@ public final class Keyspace {
         lazyFree.addAll(contents.discard());
         contents = loaded.contents;
         wasFilled();
-        databases.forEach(database -> database.refresh(contents, 0));
+        for (Database database : databases) {
+            database.refresh(contents, 0, loaded.database(database.index()).slotCounts());
+            database.slotCounts().recountHidden(); // the hidden slots may have changed during the load
+        }
     }
 
     /// Drops this temporary keyspace, which [#blank] created, and frees its data lazily. It must not be used

@@ -13,4 +13,5 @@ record KeyspaceParts(
         KeyViews views,
         AccessClock access,
         ExpiringHashPositions hashPositions,
-        WriteReservation reservation) {}
+        WriteReservation reservation,
+        SlotFilter slotFilter) {}

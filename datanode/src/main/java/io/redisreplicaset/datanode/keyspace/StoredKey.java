@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.slots.HashSlot;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.ElementIterator;
 import io.redisreplicaset.datanode.value.Encoding;
@@ -19,6 +20,11 @@ public final class StoredKey {
 
     /// Passed as the expiry time to keep the key's current TTL.
     public static final long SAME_EXPIRY = -2;
+
+    /// [#hashSlot] allocates nothing for keys up to this length.
+    private static final int NAME_BUFFER_BYTES = 256;
+
+    private static final ThreadLocal<byte[]> NAME_BUFFER = ThreadLocal.withInitial(() -> new byte[NAME_BUFFER_BYTES]);
 
     private final DataReader data;
     private final StoredString string = new StoredString(this);
@@ -96,6 +102,14 @@ public final class StoredKey {
     /// Copies the key, all [#length] bytes of it.
     public void copyOut(byte[] to, int offset) {
         data.copyOut(at(), to, offset, length());
+    }
+
+    /// Computes the key's Redis Cluster hash slot.
+    public int hashSlot() {
+        int length = length();
+        byte[] name = length <= NAME_BUFFER_BYTES ? NAME_BUFFER.get() : new byte[length];
+        copyOut(name, 0);
+        return HashSlot.of(name, 0, length);
     }
 
     // --- TTL ---

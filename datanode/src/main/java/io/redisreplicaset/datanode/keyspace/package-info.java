@@ -21,6 +21,7 @@
 /// | `LazyFreeQueue`, `ActiveDefrag` | lazy free and active defragmentation |
 /// | `KeyViews`, `KeyspaceParts` | pooled key views; state shared by all databases |
 /// | `ExpiringHashPositions` | a hash's position in the index of hashes with field TTLs |
+/// | [SlotFilter], `SlotCounts` | cluster mode: the hidden and pinned hash slots; the keys per slot |
 ///
 /// The main thread owns all of it, without locks. There is no protocol code or I/O, and callers pass in the time. The
 /// snapshot thread reads a point-in-time [io.redisreplicaset.datanode.memory.SnapshotView] through the same reader

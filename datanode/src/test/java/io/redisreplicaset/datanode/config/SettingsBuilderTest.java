@@ -66,7 +66,8 @@ final class SettingsBuilderTest {
 
     @Test
     void says_what_it_lacks_where_a_line_asks_for_it() {
-        assertThatThrownBy(() -> with("cluster-enabled yes")).hasMessageEndingWith("this node has no cluster mode");
+        assertThatThrownBy(() -> with("cluster-enabled yes"))
+                .hasMessageEndingWith("use a RedisShardedSet for cluster mode");
         assertThatThrownBy(() -> with("syslog-enabled yes")).hasMessageEndingWith("no syslog, use logfile");
         assertThatThrownBy(() -> with("loadmodule /x.so")).hasMessageEndingWith("modules are not supported");
     }

@@ -13,6 +13,8 @@ public sealed interface BlockReason {
     enum Until {
         END_OF_ITERATION,
         END_OF_PAUSE,
+        /// The request needs hash slots that are being handed over between shards.
+        SLOTS_CHANGE,
         /// The request waits for free memory. Eviction, defragmentation or a running snapshot may release some.
         MEMORY_IS_FREE,
         /// Unsent replies are using too much memory, so the request waits until they have been sent.
@@ -105,6 +107,14 @@ public sealed interface BlockReason {
             budget.free(request);
             transfer.end();
         }
+    }
+
+    /// The client's command scans the keyspace, one slice in each event-loop iteration.
+    non-sealed interface ForScan extends BlockReason {
+        /// Scans the next slice, and returns whether the reply is known.
+        boolean advance();
+
+        void write(RespWriter reply);
     }
 
     /// SHUTDOWN: blocked until the process exits or the shutdown is aborted.

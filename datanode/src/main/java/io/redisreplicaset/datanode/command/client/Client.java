@@ -57,6 +57,7 @@ public final class Client {
     private boolean isMonitor;
     private boolean isNoEvict;
     private boolean isNoTouch;
+    private boolean isReadOnly;
     private boolean isImportSource;
     private boolean isStatusWatcher;
     private long lastInteractionMillis;
@@ -363,6 +364,15 @@ public final class Client {
 
     public void noEvict(boolean value) {
         isNoEvict = value;
+    }
+
+    /// READONLY: in cluster mode, a replica serves the client's reads instead of redirecting them.
+    public boolean isReadOnly() {
+        return isReadOnly;
+    }
+
+    public void readOnly(boolean value) {
+        isReadOnly = value;
     }
 
     /// CLIENT NO-TOUCH: the client's commands do not update the LRU/LFU data of keys.

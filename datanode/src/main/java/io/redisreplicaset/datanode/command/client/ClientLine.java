@@ -88,6 +88,9 @@ public final class ClientLine {
         if (client.connection().remoteAddress().endsWith(":0")) {
             flags.append('U');
         }
+        if (client.isReadOnly()) {
+            flags.append('r');
+        }
         if (client.isNoEvict()) {
             flags.append('e');
         }

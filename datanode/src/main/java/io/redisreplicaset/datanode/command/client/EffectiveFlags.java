@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param transaction the client's open transaction, or null
 public record EffectiveFlags(CommandSpec spec, @Nullable Transaction transaction) {
-    private @Nullable Transaction executed() {
+    /// The transaction that this request runs; null unless it is EXEC.
+    public @Nullable Transaction executed() {
         return spec.has(CommandFlag.EXECUTES) ? transaction : null;
     }
 

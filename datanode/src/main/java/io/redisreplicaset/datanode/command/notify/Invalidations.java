@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Sends invalidation messages for client-side caching (CLIENT TRACKING).
@@ -60,6 +61,7 @@ public final class Invalidations {
     private final List<Change> changes = new ArrayList<>();
     private final RespWriter names = new RespWriter(256);
     private final RespWriter message = new RespWriter(256);
+    private Predicate<byte[]> isHidden = _ -> false;
     private long pendingBytes;
     private long broadcastBytes;
 
@@ -76,6 +78,11 @@ public final class Invalidations {
     Invalidations(ClientRegistry clients, long maxBytes) {
         this.clients = clients;
         this.readKeys = new TrackingTable(maxBytes);
+    }
+
+    /// Sets the test for keys that clients must not see, in cluster mode. Their changes invalidate nothing.
+    public void ignoreKeys(Predicate<byte[]> hidden) {
+        isHidden = hidden;
     }
 
     /// Applies `tracking-table-max-keys`; 0 means no key limit.
@@ -177,7 +184,7 @@ public final class Invalidations {
     }
 
     private void changed(KeyBytes key, long by) {
-        if (hasOverflowed) {
+        if (hasOverflowed || isHidden.test(key.bytes())) {
             return;
         }
         prefixes.forEach((prefix, listeners) -> {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command.notify;
 
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.function.Predicate;
 
 /// Publishes keyspace notifications, as configured by `notify-keyspace-events`.
 ///
@@ -27,9 +28,12 @@ public final class KeyspaceEvents {
     private static final int KEYEVENT = 1 << 21;
 
     private final PubSub pubSub;
+    private final Predicate<byte[]> isHidden;
     private int wanted;
 
-    public KeyspaceEvents(PubSub pubSub) {
+    /// @param isHidden tests for a key that clients must not see, in cluster mode
+    public KeyspaceEvents(PubSub pubSub, Predicate<byte[]> isHidden) {
+        this.isHidden = isHidden;
         this.pubSub = pubSub;
     }
 
@@ -62,7 +66,7 @@ public final class KeyspaceEvents {
     ///
     /// @param type one of the constants of this class
     public void emit(int type, String event, byte[] key, int database) {
-        if ((wanted & type) == 0) {
+        if ((wanted & type) == 0 || isHidden.test(key)) {
             return;
         }
         byte[] eventBytes = Ascii.bytes(event);

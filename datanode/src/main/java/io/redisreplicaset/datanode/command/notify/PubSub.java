@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Pub/Sub channels, patterns and their subscribers. Shard channels are a separate namespace; in Redis Cluster they
-/// would be local to a shard. Main thread only.
+/// Pub/Sub channels, patterns and their subscribers. Shard channels are a separate namespace; in cluster mode they
+/// are local to a shard. Main thread only.
 public final class PubSub {
     private static final byte[] MESSAGE = Ascii.bytes("message");
     private static final byte[] SHARD_MESSAGE = Ascii.bytes("smessage");

@@ -15,7 +15,7 @@ public enum CommandFlag {
     STALE,
     SKIP_MONITOR,
     SKIP_SLOWLOG,
-    /// Only meaningful in Redis Cluster, which this server does not implement.
+    /// Only reported. Slots migrate atomically here, so there are no ASK redirects.
     ASKING,
     FAST,
     NO_AUTH,

@@ -83,8 +83,11 @@ public final class ClientHandoff {
             // deleted.
             case BlockReason.Postponed _ -> client.transferred() == null;
             case BlockReason.ForKeys _ -> true;
-            case BlockReason.ForAcks _, BlockReason.ForTransfer _, BlockReason.ForDisk _, BlockReason.ForShutdown _ ->
-                false;
+            case BlockReason.ForAcks _,
+                    BlockReason.ForTransfer _,
+                    BlockReason.ForDisk _,
+                    BlockReason.ForScan _,
+                    BlockReason.ForShutdown _ -> false;
         };
         return client.isOrdinary()
                 && !client.isClosing()

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.clients;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.engine.dispatch.Admission;
 import io.redisreplicaset.datanode.engine.limits.MemoryLimits;
@@ -42,6 +43,7 @@ public final class ParkedClients {
     private final ProcessControl process;
     private final PauseGate pause;
     private final Admission admission;
+    private final ClusterState cluster;
     private final Service service;
     private final UnblockedClients unblocked;
     private final AckWaits forAcks = new AckWaits();
@@ -53,6 +55,11 @@ public final class ParkedClients {
     /// iteration.
     private final Set<Client> others = new LinkedHashSet<>();
 
+    /// Clients that wait for a slot handover. They are retried when [ClusterState#version] changes.
+    private final Set<Client> forSlots = new LinkedHashSet<>();
+
+    private long slotsVersion;
+
     public ParkedClients(
             Clock clock,
             NodeStats stats,
@@ -61,6 +68,7 @@ public final class ParkedClients {
             EnginePorts ports,
             PauseGate pause,
             Admission admission,
+            ClusterState cluster,
             Service service,
             UnblockedClients unblocked) {
         this.unblocked = unblocked;
@@ -71,6 +79,7 @@ public final class ParkedClients {
         this.process = ports.process();
         this.pause = pause;
         this.admission = admission;
+        this.cluster = cluster;
         this.service = service;
     }
 
@@ -81,6 +90,8 @@ public final class ParkedClients {
             forAcks.add(client, acks);
         } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.END_OF_PAUSE) {
             paused.add(client);
+        } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.SLOTS_CHANGE) {
+            forSlots.add(client);
         } else {
             others.add(client);
         }
@@ -89,6 +100,7 @@ public final class ParkedClients {
     public void remove(Client client) {
         forAcks.remove(client);
         paused.remove(client);
+        forSlots.remove(client);
         others.remove(client);
     }
 
@@ -99,6 +111,11 @@ public final class ParkedClients {
             if (isPauseOver(nowNanos)) {
                 serve(paused, nowNanos);
             }
+        }
+        cluster.expireWait(nowNanos);
+        if (slotsVersion != cluster.version()) {
+            slotsVersion = cluster.version();
+            serve(forSlots, nowNanos);
         }
         serve(others, nowNanos);
         for (Client client : forAcks.due(nowNanos)) {
@@ -147,6 +164,11 @@ public final class ParkedClients {
                     run(client, client.retryAfterTransfer(wait));
                 }
             }
+            case BlockReason.ForScan scan -> {
+                if (scan.advance()) {
+                    answer(client, scan::write);
+                }
+            }
             case BlockReason.ForShutdown() -> answerShutdown(client);
             case BlockReason.ForAcks _, BlockReason.ForKeys _, BlockReason.Postponed _ ->
                 throw new IllegalStateException(
@@ -156,7 +178,7 @@ public final class ParkedClients {
 
     private void retryIfDue(Client client, BlockReason.Postponed wait, long nowNanos) {
         boolean isDue = switch (wait.until()) {
-            case END_OF_ITERATION -> true;
+            case END_OF_ITERATION, SLOTS_CHANGE -> true;
             case END_OF_PAUSE -> isPauseOver(nowNanos);
             case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(wait.request());
             case REPLIES_HAVE_LEFT -> mayResume(client);
@@ -170,14 +192,19 @@ public final class ParkedClients {
         return !pause.isPaused(clock.unixMillis()) && !admission.parks(nowNanos);
     }
 
-    /// Whether a request that was waiting for memory or output buffer space can now run. If so, the event loop must
+    /// Whether a request that was waiting for slots, memory or output can now run. If so, the event loop must
     /// call [#serve(long)] again instead of sleeping, because no I/O event would wake it.
     public boolean hasReadyClients() {
+        if (slotsVersion != cluster.version()) {
+            return true;
+        }
         if (others.isEmpty()) {
             return false;
         }
         return others.stream()
-                .anyMatch(client -> (client.waitsForReplies() && mayResume(client)) || hasMemoryNow(client));
+                .anyMatch(client -> (client.waitsForReplies() && mayResume(client))
+                        || hasMemoryNow(client)
+                        || client.blockReason() instanceof BlockReason.ForScan);
     }
 
     private boolean hasMemoryNow(Client client) {
@@ -243,7 +270,7 @@ public final class ParkedClients {
 
     /// Sends `error` to the matching clients and disconnects them.
     public void disconnectWithError(Predicate<Client> selector, String error) {
-        List<Client> all = Stream.of(paused, others, forAcks.all())
+        List<Client> all = Stream.of(paused, forSlots, others, forAcks.all())
                 .flatMap(Collection::stream)
                 .toList();
         for (Client client : all) {

@@ -95,6 +95,9 @@ final class SerializedSession {
         if (client.isImportSource()) {
             field(out, "import-source", 1); // only if set, because earlier releases reject the field
         }
+        if (client.isReadOnly()) {
+            field(out, "read-only", 1);
+        }
         field(out, "last-write", client.lastWriteOffset());
         field(out, "watches", client.watched().areAny() ? 1 : 0);
     }
@@ -143,6 +146,9 @@ final class SerializedSession {
             throw new ErrorReply("ERR pending messages depend on writes that did not reach the new master");
         }
         restored.catchUp();
+        if (node.cluster().isEnabled() && client.subscriptions().count() > 0) {
+            node.cluster().recheckClients(); // a shard channel's slot may have moved during the handoff
+        }
     }
 
     private void take(Request line) {
@@ -179,6 +185,7 @@ final class SerializedSession {
             case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
             case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
             case "import-source" -> importSource(number(line, 0, 1) == 1);
+            case "read-only" -> client.readOnly(number(line, 0, 1) == 1);
             case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
             case "watches" -> watch(number(line, 0, 1) == 1);
             case "channel" -> node.pubSub().subscribe(client, channel(line, false));

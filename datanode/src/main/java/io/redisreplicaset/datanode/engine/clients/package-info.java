@@ -11,6 +11,7 @@
 /// | [IsolatedClients] | disconnects the subscribers, blocked and tracking clients of an isolated master |
 /// | `RemainingTimeout` | the remaining timeout of a blocked command at handoff |
 /// | [IdleClients] | `timeout`: disconnects idle clients |
+/// | [LostSlotClients] | releases blocked, watching and subscribed clients when their hash slot moves away |
 @NullMarked
 package io.redisreplicaset.datanode.engine.clients;
 

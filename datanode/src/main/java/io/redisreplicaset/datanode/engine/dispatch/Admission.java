@@ -1,8 +1,10 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.EffectiveFlags;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
@@ -21,8 +23,10 @@ import io.redisreplicaset.datanode.engine.state.LoadProgress;
 import io.redisreplicaset.datanode.keyspace.Strings;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.script.ScriptCode;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether a command may run: checks authentication first, then the node's current role and state.
 public final class Admission {
@@ -43,6 +47,10 @@ public final class Admission {
     private final MemoryPressure pressure;
     private final LoadProgress load;
     private final BooleanSupplier evictIfNeeded;
+
+    /// Null outside cluster mode.
+    private final @Nullable SlotRouter router;
+
     private boolean hadMemory = true;
 
     /// @param evictIfNeeded evicts keys if needed, and returns whether the data set may grow
@@ -52,10 +60,12 @@ public final class Admission {
             WritePath writePath,
             MemoryLimits memoryLimits,
             AccessControl access,
+            ClusterState cluster,
             BooleanSupplier evictIfNeeded) {
         this.writePath = writePath;
         this.now = serverState;
         this.access = access;
+        this.router = cluster.isEnabled() ? new SlotRouter(cluster, serverState) : null;
         this.aofBuffer = writePath.aofBuffer();
         this.backPressure = writePath.backPressure();
         this.memoryUse = memoryLimits.use();
@@ -68,8 +78,9 @@ public final class Admission {
     ///
     /// @param servesDuringScript true if another client's script is running. Eviction is then skipped, because it
     ///     could delete that script's keys and replicate its writes in two parts
+    /// @return false if the command must wait for a slot handover, and be checked again
     /// @throws ErrorReply the command may not run
-    void admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript, long nowNanos) {
+    boolean admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript, long nowNanos) {
         CommandSpec spec = flags.spec();
         if (!servesDuringScript && !client.isRetrying()) {
             pressure.poll(nowNanos);
@@ -83,12 +94,15 @@ public final class Admission {
             // A replica may be configured to evict, but replicated commands run even if eviction fails.
             boolean _ = !servesDuringScript && now.isReplica() && evictIfNeeded.getAsBoolean();
             hadMemory = true;
-            return;
+            return true;
         }
         if (!client.isAuthenticated() && !spec.has(CommandFlag.NO_AUTH) && access.needsLogin()) {
             throw new ErrorReply("NOAUTH Authentication required.");
         }
         access.require(client, spec, request);
+        if (router != null && !router.route(client, flags, request)) {
+            return false;
+        }
         if (!servesDuringScript) {
             hadMemory = evictIfNeeded.getAsBoolean();
         }
@@ -129,6 +143,13 @@ public final class Admission {
         if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
+        return true;
+    }
+
+    /// Returns the slot checks for the script that `in` runs; null if it needs none.
+    @Nullable
+    ScriptSlots beginScript(Invocation in, ScriptCode code) {
+        return router == null || in.client().isUpstream() ? null : router.beginScript(in, code);
     }
 
     /// Whether this is a command such as SUBSCRIBE. Their arguments have a size limit, because each channel name is

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ServerContext;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.Transaction;
+import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
@@ -71,8 +72,9 @@ public final class CommandFailures {
         if (spec != null && spec.has(CommandFlag.EXECUTES)) {
             client.transaction(null);
             node.watches().unwatchAll(client);
-            reply.replaceWithError(
-                    replyMark, "EXECABORT Transaction discarded because of: " + withoutCode(refused.text()));
+            // A cluster client must see a redirect's own error code to follow it.
+            String prefix = ClusterErrors.includes(refused) ? "" : "EXECABORT Transaction discarded because of: ";
+            reply.replaceWithError(replyMark, prefix + withoutCode(refused.text()));
             return;
         }
         reply.replaceWithError(replyMark, refused.text());

@@ -181,12 +181,14 @@ public final class Dispatcher {
             }
             EffectiveFlags flags = command.flagsFor(node, request, client.transaction());
             spec = flags.spec();
-            admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
+            boolean isAdmitted = admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
             if (!scriptYield.isActive()) {
                 node.invalidations().beforeCommand(client);
                 replyMark = replyTarget.length();
             }
-            BlockReason.Until until = postponement.until(client, flags, request, burst.nowMillis, burst.lastNanos);
+            BlockReason.Until until = isAdmitted
+                    ? postponement.until(client, flags, request, burst.nowMillis, burst.lastNanos)
+                    : BlockReason.Until.SLOTS_CHANGE;
             if (until != null) {
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), queryBudget, until));

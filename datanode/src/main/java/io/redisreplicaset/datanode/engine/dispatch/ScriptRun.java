@@ -22,6 +22,7 @@ import io.redisreplicaset.datanode.script.ScriptHost;
 import io.redisreplicaset.datanode.text.LosslessUtf8;
 import java.nio.charset.StandardCharsets;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// One execution of a script, including the commands that it calls.
 ///
@@ -43,6 +44,7 @@ final class ScriptRun implements ScriptHost {
     private final boolean takesMemory;
     private final boolean beganWithMemory;
     private final CommandSpec callersCommand;
+    private final @Nullable ScriptSlots slots;
     private boolean hasWritten;
     private long lastCommandEndNanos;
     private boolean hasFailed;
@@ -71,6 +73,7 @@ final class ScriptRun implements ScriptHost {
         this.in = in;
         this.lastCommandEndNanos = dispatcher.burstNanos();
         this.code = code;
+        this.slots = admission.beginScript(in, code);
         this.caller = in.client();
         this.callersCommand = in.spec();
         this.changesNothing = changesNothing;
@@ -161,6 +164,9 @@ final class ScriptRun implements ScriptHost {
         boolean writes = spec.has(CommandFlag.WRITE);
         if (changesNothing && (writes || spec.has(CommandFlag.MAY_REPLICATE))) {
             throw new ErrorReply("ERR Write commands are not allowed from read-only scripts.");
+        }
+        if (slots != null) {
+            slots.require(spec, request);
         }
         if (!spec.has(CommandFlag.STALE) && admission.hidesStaleData()) {
             throw new ErrorReply("ERR Can not execute the command on a stale replica");

@@ -17,6 +17,7 @@
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
 /// | [Monitors] | MONITOR |
 /// | [CommandTimeLimit] | kills a slow command before it causes a failover |
+/// | `SlotRouter`, `ScriptSlots`, `SlotFinder` | cluster mode: routes a request; a script's calls; finds the slot |
 @NullMarked
 package io.redisreplicaset.datanode.engine.dispatch;
 

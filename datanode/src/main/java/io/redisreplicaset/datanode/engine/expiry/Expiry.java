@@ -159,7 +159,7 @@ public final class Expiry implements KeyLookup, InfoSource {
             return found;
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {
-            if (deletesFor(in, lookup)) {
+            if (deletesFor(in, found, lookup)) {
                 requireBudget(in, lookup);
                 delete(in.database(), found);
             }
@@ -174,15 +174,15 @@ public final class Expiry implements KeyLookup, InfoSource {
     ///   inherit the old TTL.
     /// - A key that a write command only reads is deleted whenever that command goes to replicas or the AOF. They
     ///   would otherwise still see the key.
-    /// - A read command deletes the key only if there is buffer space to replicate the DEL.
-    private boolean deletesFor(Invocation in, Lookup lookup) {
+    /// - A read command deletes the key only if it is not pinned and there is buffer space to replicate the DEL.
+    private boolean deletesFor(Invocation in, StoredKey key, Lookup lookup) {
         if (in.spec().has(CommandFlag.WRITE)) {
             return lookup == Lookup.WRITE
                     || !deletionsSuspended.getAsBoolean()
                     || propagation.isOpen()
                     || aofBuffer.takesChanges();
         }
-        return !deletionsSuspended.getAsBoolean() && hasLazyExpiryBudget(in);
+        return !deletionsSuspended.getAsBoolean() && !in.database().isPinned(key) && hasLazyExpiryBudget(in);
     }
 
     /// Whether the hash has an unexpired field; if not, the key counts as missing. May delete expired fields.
@@ -192,7 +192,7 @@ public final class Expiry implements KeyLookup, InfoSource {
             return true;
         }
         boolean isLiving = hash.liveCount() > 0;
-        if (!deletesFor(in, lookup)) {
+        if (!deletesFor(in, key, lookup)) {
             return isLiving;
         }
         if (lookup == Lookup.SOURCE_OF_WRITE) {
@@ -281,7 +281,7 @@ public final class Expiry implements KeyLookup, InfoSource {
     }
 
     private boolean sweepKey(Database database, StoredKey key, long nowMillis) {
-        boolean isOver = key.isExpired(nowMillis);
+        boolean isOver = key.isExpired(nowMillis) && !database.isPinned(key);
         if (isOver) {
             delete(database, key);
             propagation.commit(true);
@@ -291,7 +291,7 @@ public final class Expiry implements KeyLookup, InfoSource {
 
     private boolean sweepFields(Database database, StoredKey key, long nowMillis) {
         HashValue hash = hash(database, key, nowMillis);
-        boolean isOver = hash.earliestExpiry() < nowMillis;
+        boolean isOver = hash.earliestExpiry() < nowMillis && !database.isPinned(key);
         if (isOver) {
             stats.expiredFields += deletions.expiredFields(database, key, hash, FIELDS_PER_BATCH);
             propagation.commit(true);

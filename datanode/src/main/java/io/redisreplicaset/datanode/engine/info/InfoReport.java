@@ -129,7 +129,7 @@ public final class InfoReport {
                             .errors()
                             .forEach((kind, count) -> lines.add("errorstat_" + kind, "count=" + count));
                 case "latencystats" -> latencyStats(lines);
-                case "cluster" -> lines.add("cluster_enabled", 0);
+                case "cluster" -> lines.add("cluster_enabled", isClusterMode() ? 1 : 0);
                 case "keyspace" -> keyspace(lines);
                 default -> {
                     // The remaining INFO sections get all their lines from the `sources` loop below.
@@ -171,7 +171,7 @@ public final class InfoReport {
                 .add("redis_git_dirty", 0)
                 .add("redis_build_id", ServerVersion.buildId())
                 .add("rrs_version", ServerVersion.ours())
-                .add("redis_mode", "standalone")
+                .add("redis_mode", isClusterMode() ? "cluster" : "standalone")
                 .add(
                         "os",
                         System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
@@ -338,12 +338,15 @@ public final class InfoReport {
 
     private void keyspace(InfoLines lines) {
         for (Database database : keyspace.databases()) {
-            if (database.size() > 0) {
+            long keys = database.visibleSize();
+            if (keys > 0) {
+                // TTLs are not counted per hash slot, so these two include hidden keys.
+                long expires = Math.min(keys, database.expiringSize());
+                long subexpiry = Math.min(keys, database.expiringHashes().size());
                 lines.add(
                         "db" + database.index(),
-                        "keys=" + database.size() + ",expires=" + database.expiringSize() + ",avg_ttl="
-                                + averageTtl(database) + ",subexpiry="
-                                + database.expiringHashes().size());
+                        "keys=" + keys + ",expires=" + expires + ",avg_ttl=" + averageTtl(database) + ",subexpiry="
+                                + subexpiry);
             }
         }
     }
@@ -365,5 +368,9 @@ public final class InfoReport {
 
     private boolean hasIoThreads() {
         return env.settings().getLong(Directives.IO_THREADS) > 1;
+    }
+
+    private boolean isClusterMode() {
+        return !env.settings().isDefault(Directives.REPLICASET_SHARD);
     }
 }

@@ -247,7 +247,7 @@ public final class RdbReader {
     }
 
     private static void drop(long[] numbers) {
-        // Slot information only matters in cluster mode, which this server lacks.
+        // Slot information sizes per-slot hash tables, which this server lacks.
     }
 
     private void endOfRecords() {

@@ -47,6 +47,10 @@ public record Membership(
         Settings settings = core.env().settings();
         String setId = settings.get(Directives.REPLICASET_ID);
         if (setId.isEmpty()) {
+            if (core.cluster().isEnabled()) {
+                throw new ConfigException("replicaset-shard: wanted -1 on a node without replicaset-id, got "
+                        + core.cluster().shard() + ". Use a RedisShardedSet for cluster mode");
+            }
             for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
                 long port = settings.getLong(directive);
                 if (port != 0) {

@@ -42,7 +42,7 @@ public final class AdminCommands {
                 .hints("request_policy:all_shards", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .categories(Category.KEYSPACE)
-                .runs(in -> in.reply().integer(in.database().size())));
+                .runs(in -> in.reply().integer(in.database().visibleSize())));
         table.add(define(CommandGroup.SERVER, "flushdb", -1, "1.0.0", "Deletes all keys of the database.")
                 .arguments("[flush-type(ASYNC@4.0.0|SYNC@6.2.0)]")
                 .complexity("O(N)")
@@ -162,6 +162,7 @@ public final class AdminCommands {
     }
 
     private static void swapDb(Invocation in) {
+        in.node().cluster().requireSingleShard(in.client(), "ERR SWAPDB is not allowed in cluster mode");
         long firstIndex = in.longArgument(1, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid first DB index");
         long secondIndex = in.longArgument(2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
         Database first = database(in, firstIndex);

@@ -75,14 +75,14 @@ final class ConfigCommands {
             if (named != null) {
                 // Reply with the name as the client spelled it, including case.
                 found.keySet().removeIf(in.text(i)::equalsIgnoreCase);
-                found.put(in.text(i), in.node().settings().render(named));
+                found.put(in.text(i), render(in.node(), named));
                 continue;
             }
             byte[] pattern = Ascii.lowerCase(in.text(i)).getBytes(StandardCharsets.UTF_8);
             for (Map.Entry<String, Directive<?>> each : Directives.all().entrySet()) {
                 boolean isShown = !Directives.isHidden(each.getKey());
                 if (isShown && GlobPattern.matches(pattern, each.getKey().getBytes(StandardCharsets.UTF_8))) {
-                    found.put(each.getKey(), in.node().settings().render(each.getValue()));
+                    found.put(each.getKey(), render(in.node(), each.getValue()));
                 }
             }
         }
@@ -91,6 +91,13 @@ final class ConfigCommands {
             in.reply().bulk(name);
             in.reply().bulk(value);
         });
+    }
+
+    /// `cluster-enabled` follows from `replicaset-shard`. It is not stored, so CONFIG REWRITE does not write it.
+    private static String render(ServerContext node, Directive<?> directive) {
+        return node.cluster().isEnabled() && directive.name().equals("cluster-enabled")
+                ? "yes"
+                : node.settings().render(directive);
     }
 
     private static boolean replicates(ServerContext node, Request request) {

@@ -11,7 +11,8 @@
 /// | `MemoryCommands`, `MemoryStats`, `MemoryDoctor` | MEMORY; MEMORY STATS; MEMORY DOCTOR |
 /// | `LatencyCommands`, `LatencyGraph`, `LatencyDoctor` | LATENCY; LATENCY GRAPH; LATENCY DOCTOR |
 /// | `CommandLogCommands` | SLOWLOG and COMMANDLOG |
-/// | `ClusterCommands`, `ModuleCommands` | stubs for CLUSTER and MODULE, which are not supported |
+/// | `ClusterCommands`, `ClusterReports`, `SlotKeys` | CLUSTER; its topology replies; a hash slot's keys |
+/// | `ModuleCommands` | a stub for MODULE, which is not supported |
 /// | `LolwutCommand` | LOLWUT |
 @NullMarked
 package io.redisreplicaset.datanode.command.family.admin;

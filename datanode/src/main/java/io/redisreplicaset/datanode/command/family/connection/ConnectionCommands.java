@@ -205,7 +205,8 @@ public final class ConnectionCommands {
         fields.text("version", ServerVersion.REDIS_COMPATIBLE);
         fields.integer("proto", protocol);
         fields.integer("id", in.client().id());
-        fields.text("mode", in.isAtSentinel() ? "sentinel" : "standalone");
+        String mode = in.node().cluster().isEnabled() ? "cluster" : "standalone";
+        fields.text("mode", in.isAtSentinel() ? "sentinel" : mode);
         if (!in.isAtSentinel()) {
             fields.text("role", in.node().replication().isReplica() ? "replica" : "master");
         }
@@ -229,6 +230,7 @@ public final class ConnectionCommands {
         client.monitor(false);
         client.noTouch(false);
         client.noEvict(false);
+        client.readOnly(false);
         client.importSource(false);
         client.database(0);
         client.protocol(2);

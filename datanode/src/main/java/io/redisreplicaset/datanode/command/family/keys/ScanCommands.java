@@ -57,6 +57,9 @@ final class ScanCommands {
 
         void add(StoredKey key) {
             count++;
+            if (in.database().isHidden(key)) {
+                return;
+            }
             if (key.isExpired(in.nowMillis()) && !in.seesExpired()) {
                 bytes += KEY_BYTES + key.length();
                 if (bytes < MAX_GATHERED_BYTES) {
@@ -82,7 +85,7 @@ final class ScanCommands {
         long cursor = 0;
         do {
             cursor = in.database().scan(cursor, key -> {
-                if (!key.isExpired(in.nowMillis()) || in.seesExpired()) {
+                if (isVisible(in, key)) {
                     byte[] bytes = key.bytes();
                     if (GlobPattern.matches(pattern, bytes, in::spend)) {
                         in.reply().bulk(bytes);
@@ -103,11 +106,39 @@ final class ScanCommands {
             // If the chosen key has expired, try another. On a master the lookup also deletes the expired key, so it
             // cannot be chosen again.
             byte[] key = drawn.bytes();
-            if (in.lookupByName(key) != null) {
+            if (!in.database().isHidden(drawn) && in.lookupByName(key) != null) {
                 in.reply().bulk(key);
                 return;
             }
         }
-        in.reply().nil();
+        long visible = in.database().visibleSize();
+        if (visible > 0 && visible < in.database().size()) {
+            replyFirstVisibleKey(in);
+        } else {
+            in.reply().nil();
+        }
+    }
+
+    /// The fallback of RANDOMKEY for a shard that stores mostly hidden keys.
+    private static void replyFirstVisibleKey(Invocation in) {
+        List<byte[]> found = new ArrayList<>();
+        long cursor = 0;
+        do {
+            in.spend(1);
+            cursor = in.database().scan(cursor, key -> {
+                if (found.isEmpty() && isVisible(in, key)) {
+                    found.add(key.bytes());
+                }
+            });
+        } while (cursor != 0 && found.isEmpty());
+        if (found.isEmpty()) {
+            in.reply().nil();
+        } else {
+            in.reply().bulk(found.getFirst());
+        }
+    }
+
+    private static boolean isVisible(Invocation in, StoredKey key) {
+        return !in.database().isHidden(key) && (!key.isExpired(in.nowMillis()) || in.seesExpired());
     }
 }

@@ -1,7 +1,9 @@
 package io.redisreplicaset.datanode.command.family.keys;
 
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
+import io.redisreplicaset.datanode.slots.HashSlot;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +44,13 @@ record SortOptions(
             } else if (in.is(i, "by") && left >= 1) {
                 weight = SortPattern.of(in.bytes(++i));
                 if (weight.hasStar()) {
+                    requireSameSlot(in, "BY", weight);
                     requireEveryKey(in, "BY");
                 }
             } else if (in.is(i, "get") && left >= 1) {
-                requireEveryKey(in, "GET");
                 getPatterns.add(SortPattern.of(in.bytes(++i)));
+                requireSameSlot(in, "GET", getPatterns.getLast());
+                requireEveryKey(in, "GET");
             } else if (mayStore && in.is(i, "store") && left >= 1) {
                 targetAt = ++i;
             } else {
@@ -55,6 +59,16 @@ record SortOptions(
         }
         return new SortOptions(
                 descends, isAlphabetic, Math.max(0, from), count, weight, List.copyOf(getPatterns), targetAt);
+    }
+
+    private static void requireSameSlot(Invocation in, String option, SortPattern pattern) {
+        ClusterState cluster = in.node().cluster();
+        if (cluster.isEnabled() && !pattern.staysInSlot(HashSlot.of(in.bytes(1)))) {
+            cluster.requireSingleShard(
+                    in.client(),
+                    "ERR " + option + " option of SORT denied in Cluster mode when keys formed by the pattern may be"
+                            + " in different slots.");
+        }
     }
 
     /// BY and GET patterns need ACL read access to all keys, because their keys are not known in advance.

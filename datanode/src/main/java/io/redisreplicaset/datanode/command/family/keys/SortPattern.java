@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.family.keys;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.slots.HashSlot;
 import io.redisreplicaset.datanode.value.Encoding;
 import io.redisreplicaset.datanode.value.HashValue;
 import java.util.Arrays;
@@ -62,6 +63,13 @@ final class SortPattern {
     /// Whether the pattern contains `*`, and so names a different key for each element.
     boolean hasStar() {
         return hasStar;
+    }
+
+    /// Whether all keys that the pattern names are in this hash slot. That takes a whole hash tag before the `*`.
+    boolean staysInSlot(int slot) {
+        int open = indexOf('{', prefix, 0);
+        boolean hasTag = open >= 0 && indexOf('}', prefix, open) > open + 1;
+        return isElement || ((hasTag || !hasStar) && HashSlot.of(prefix) == slot);
     }
 
     /// Resolves the pattern for an element; null if the key or field is missing or has the wrong type.

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class HelpTextTest {
-    /// Commands that are skipped: there is no cluster mode, and REPLICASET has its own help.
+    /// Commands that are skipped: CLUSTER needs cluster mode, and REPLICASET has its own help.
     private static final List<String> SKIPPED = List.of("cluster", "replicaset");
 
     /// Unsupported subcommands. MODULE HELP says so in one line and does not list them.

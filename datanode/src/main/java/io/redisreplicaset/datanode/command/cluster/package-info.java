@@ -1,0 +1,11 @@
+/// Cluster mode as clients see it. The decisions about slots are made in `slots`; this package only presents them.
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [ClusterState] | the slots that this data node serves, and where the others are |
+/// | [ClusterErrors] | MOVED, CROSSSLOT, CLUSTERDOWN and TRYAGAIN |
+/// | [ClusterTopology] | the shards and nodes that CLUSTER reports |
+@NullMarked
+package io.redisreplicaset.datanode.command.cluster;
+
+import org.jspecify.annotations.NullMarked;
