@@ -235,7 +235,8 @@ final class ArchitectureTest {
                 .resideInAPackage(ROOT + ".sim..")
                 .should()
                 .dependOnClassesThat(resideInAPackage(NODE + "..")
-                        .and(resideOutsideOfPackages(NODE + ".membership..", NODE + ".replication..")))
+                        .and(resideOutsideOfPackages(
+                                NODE + ".membership..", NODE + ".replication..", NODE + ".slots..")))
                 .check(OURS_WITH_TESTS);
     }
 

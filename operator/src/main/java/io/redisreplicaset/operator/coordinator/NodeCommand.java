@@ -23,6 +23,9 @@ record NodeCommand(String name, long epoch, List<String> words) {
         List<String> arguments = new ArrayList<>(
                 List.of(setId, String.valueOf(promote.epoch()), coordinator, String.valueOf(promote.writeQuorum())));
         arguments.addAll(promote.voters());
+        if (promote.isUnproven()) {
+            arguments.add("UNPROVEN");
+        }
         return of("PROMOTE", promote.epoch(), arguments);
     }
 

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// Parses a data node's `REPLICASET STATUS` reply.
 ///
@@ -90,7 +91,8 @@ final class NodeStatusReader {
                 Durability.ofDirective(map.text("durability", "")),
                 new RuntimeChanges(
                         map.has("runtimeSettings") ? map.texts("runtimeSettings") : List.of(),
-                        map.has("runtimeUsers") ? map.texts("runtimeUsers") : List.of()));
+                        map.has("runtimeUsers") ? map.texts("runtimeUsers") : List.of()),
+                map.has("shard") ? OptionalInt.of((int) map.integer("shard")) : OptionalInt.empty());
     }
 
     private static Optional<NodeStatus.MemoryBudget> memoryBudget(StatusMap map) throws StatusMap.MissingField {

@@ -57,7 +57,8 @@ final class StatusDiff {
                 reportedMemory(status),
                 withoutAges(status.activity()),
                 status.durability(),
-                status.runtimeChanges());
+                status.runtimeChanges(),
+                status.shard());
     }
 
     /// Returns the memory figures whose change should trigger a reconcile. Only the master's figures affect status

@@ -394,7 +394,19 @@ final class Election {
                 votersBefore(),
                 "is the best of " + voters.size() + " that voted, with "
                         + best.get().position().inWords(),
-                Optional.empty());
+                slotRecordRisk(best.get(), voters));
+    }
+
+    /// In Async mode, a node may win without proof that it holds all that a majority had. A shard records that as
+    /// a data loss, because the winner could claim slots that the shard has given away.
+    private Optional<String> slotRecordRisk(Candidate winner, Map<String, Candidate> voters) {
+        if (winner.status().shard().isEmpty() || view.durability() != Durability.ASYNC) {
+            return Optional.empty();
+        }
+        Map<String, Candidate> notAhead = new LinkedHashMap<>(voters);
+        notAhead.values().removeIf(voter -> voter.position().compareTo(winner.position()) > 0);
+        return lacking(rule(notAhead).asInQuorumMode())
+                .map(why -> winner.voter().name() + " may lack writes that a majority had; to rule that out, " + why);
     }
 
     private VotersBefore votersBefore() {

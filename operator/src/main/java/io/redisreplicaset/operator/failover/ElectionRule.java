@@ -54,6 +54,10 @@ record ElectionRule(
                 : Optional.of(needed + " intact of " + group.size() + " voters are needed, " + have + " available");
     }
 
+    ElectionRule asInQuorumMode() {
+        return new ElectionRule(Durability.QUORUM, promisedIntact, promised, gone, latestMasterPromised);
+    }
+
     int needed(VoterGroup group) {
         return switch (durability) {
             case QUORUM, QUORUM_FSYNC -> group.electionQuorum();

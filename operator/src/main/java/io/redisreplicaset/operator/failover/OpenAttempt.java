@@ -268,15 +268,25 @@ final class OpenAttempt {
         // Point the Service to the winner before promoting it, because kube-proxy takes time to apply the change. The
         // winner holds any early clients until it is master.
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
+        // Without the winner's status, a shard cannot tell whether the promotion is unproven.
         if (node.filter(seen -> mayBeAsked(seen) && !view.wasRefusedLately(seen, "PROMOTE"))
+                .filter(_ -> status.isPresent() || !view.intent().isShard())
                 .isPresent()) {
             actions.add(new Action.Promote(
                     target.name(),
                     attempt.epoch(),
                     voters.writeQuorum(),
-                    voters.voters().stream().map(Voter::nodeId).toList()));
+                    voters.voters().stream().map(Voter::nodeId).toList(),
+                    status.filter(this::isUnproven).isPresent()));
         }
         return waiting(actions, "promoting " + target.name() + " in epoch " + attempt.epoch());
+    }
+
+    /// Whether the winner belongs to a shard and may lack a committed slot record. A data loss counts until the
+    /// winner holds a marker of that epoch or a later one, because that election's master may have died at once.
+    private boolean isUnproven(NodeStatus winner) {
+        long provenFromEpoch = record.lastDataLoss().map(DataLoss::epoch).orElse(1L);
+        return winner.shard().isPresent() && (record.master().isEmpty() || winner.historyEpoch() < provenFromEpoch);
     }
 
     private Optional<String> obstacle(Voter target, Optional<ObservedNode> node, Optional<NodeStatus> status) {

@@ -248,7 +248,8 @@ final class LocalSet implements SetRuntime {
                 intent.allowDataLoss(),
                 intent.hasOwnConfig(),
                 intent.maintenance(),
-                intent.isRestored());
+                intent.isRestored(),
+                intent.isShard());
     }
 
     @Override

@@ -46,7 +46,8 @@ public final class IntentReader {
                 allowedEpoch(set),
                 !spec.config().isEmpty(),
                 MaintenanceIntentReader.upkeep(set, revision),
-                false);
+                false,
+                spec.shard() != null);
     }
 
     private static StorageKind disks(RedisReplicaSet set) {

@@ -56,6 +56,7 @@ final class CrashableCoordinator extends FakeRuntime {
                 usual.allowDataLoss(),
                 false,
                 MaintenanceIntent.DEFAULT,
+                false,
                 false);
     }
 

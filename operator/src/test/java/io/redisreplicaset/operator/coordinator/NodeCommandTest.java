@@ -29,11 +29,18 @@ final class NodeCommandTest {
     @Test
     void promote() {
         NodeCommand command = NodeCommand.promote(
-                SET_ID, "operator-1", new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2")));
+                SET_ID, "operator-1", new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2"), false));
 
         assertThat(command.words())
                 .containsExactly("REPLICASET", "PROMOTE", SET_ID, "7", "operator-1", "2", "disk-0", "disk-1", "disk-2");
         assertThat(command.epoch()).isEqualTo(7);
+    }
+
+    @Test
+    void an_unproven_promotion_ends_with_that_word() {
+        Action.Promote promote = new Action.Promote("cache-1", 7, 1, List.of("disk-1"), true);
+
+        assertThat(NodeCommand.promote(SET_ID, "operator-1", promote).words()).endsWith("disk-1", "UNPROVEN");
     }
 
     @Test
@@ -88,7 +95,7 @@ final class NodeCommandTest {
         assertThat(NodeCommand.fence(SET_ID, "x", new Action.Fence("cache-1", 7))
                         .isAnsweredWithStatus())
                 .isTrue();
-        assertThat(NodeCommand.promote(SET_ID, "x", new Action.Promote("cache-1", 7, 1, List.of("d")))
+        assertThat(NodeCommand.promote(SET_ID, "x", new Action.Promote("cache-1", 7, 1, List.of("d"), false))
                         .isAnsweredWithStatus())
                 .isTrue();
         assertThat(NodeCommand.follow(SET_ID, new Action.Follow("cache-1", 7, "cache-0", ADDRESS))

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,7 +74,8 @@ final class NodeStatusReaderTest {
                         NodeStatus.Memory.UNKNOWN,
                         Activity.IDLE,
                         Optional.of(Durability.ASYNC),
-                        RuntimeChanges.NONE)));
+                        RuntimeChanges.NONE,
+                        OptionalInt.empty())));
     }
 
     @Test
@@ -153,7 +155,8 @@ final class NodeStatusReaderTest {
                         NodeStatus.Memory.UNKNOWN,
                         Activity.IDLE,
                         Optional.empty(),
-                        RuntimeChanges.NONE));
+                        RuntimeChanges.NONE,
+                        OptionalInt.empty()));
     }
 
     static List<String> fieldsThatMatter() {

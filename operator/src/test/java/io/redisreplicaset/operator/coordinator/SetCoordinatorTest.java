@@ -258,6 +258,7 @@ final class SetCoordinatorTest {
                 intent.allowDataLoss(),
                 false,
                 MaintenanceIntent.DEFAULT,
+                false,
                 false);
     }
 

@@ -309,7 +309,7 @@ final class OpenAttemptTest {
     @Test
     void the_written_target_is_promoted_with_the_written_voters() {
         assertThat(StepUnderTest.of(promoting()).effects())
-                .containsExactly(new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2")));
+                .containsExactly(new Action.Promote("cache-1", EPOCH, 2, List.of("disk-0", "disk-1", "disk-2"), false));
     }
 
     @Test

@@ -121,14 +121,14 @@ final class SafetyRulesTest {
 
     @Test
     void refuses_a_promotion_that_is_not_recorded() {
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks, false));
 
         promoting();
-        check(new Action.Promote("cache-1", 2, 2, disks));
-        refuses("only the recorded target", new Action.Promote("cache-2", 2, 2, disks));
-        refuses("only the recorded target", new Action.Promote("cache-1", 3, 2, disks));
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 1, disks));
-        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2")));
+        check(new Action.Promote("cache-1", 2, 2, disks, false));
+        refuses("only the recorded target", new Action.Promote("cache-2", 2, 2, disks, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 3, 2, disks, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 1, disks, false));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2"), false));
     }
 
     @Test
@@ -137,8 +137,8 @@ final class SafetyRulesTest {
 
         refuses(
                 "at most one node",
-                new Action.Promote("cache-1", 2, 2, disks),
-                new Action.Promote("cache-1", 2, 2, disks));
+                new Action.Promote("cache-1", 2, 2, disks, false),
+                new Action.Promote("cache-1", 2, 2, disks, false));
     }
 
     @Test

@@ -47,6 +47,7 @@ final class IntentReaderTest {
                         OptionalLong.empty(),
                         false,
                         MaintenanceIntent.DEFAULT,
+                        false,
                         false));
     }
 

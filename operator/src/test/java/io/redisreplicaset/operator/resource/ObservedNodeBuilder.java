@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// Builds an observed data node of the set `cache`. By default it is ready, responsive and in a steady state.
 public final class ObservedNodeBuilder {
@@ -274,7 +275,8 @@ public final class ObservedNodeBuilder {
                 memory,
                 Activity.IDLE,
                 Optional.empty(),
-                runtimeChanges);
+                runtimeChanges,
+                OptionalInt.empty());
     }
 
     private List<PeerReport> peers() {

@@ -63,6 +63,7 @@ public record ViewFixture(ClusterView view) {
                 OptionalLong.empty(),
                 false,
                 MaintenanceIntent.DEFAULT,
+                false,
                 false);
     }
 

@@ -69,6 +69,7 @@ final class IntentChange {
                 allowDataLoss,
                 false,
                 intent.maintenance(),
-                intent.isRestored());
+                intent.isRestored(),
+                false);
     }
 }

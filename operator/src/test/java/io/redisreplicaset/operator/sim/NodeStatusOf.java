@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.topology.model.PeerReport;
 import io.redisreplicaset.operator.topology.model.RuntimeChanges;
 import io.redisreplicaset.operator.topology.model.SourceReport;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// Builds the status of a simulated data node, as the operator would parse it.
 final class NodeStatusOf {
@@ -51,7 +52,8 @@ final class NodeStatusOf {
                 NodeStatus.Memory.UNKNOWN,
                 node.mainThread().activity(),
                 Optional.of(sim.settings().durability()),
-                RuntimeChanges.NONE);
+                RuntimeChanges.NONE,
+                OptionalInt.empty());
         return sim.mutation().reportedStatus(told, sim.intent());
     }
 

@@ -86,8 +86,8 @@ enum ProtocolBug implements Mutation {
     WRITE_QUORUM_OFF_BY_ONE {
         @Override
         public Action done(Action action, SetIntent intent) {
-            return action instanceof Action.Promote(String node, long epoch, int quorum, List<String> voters)
-                    ? new Action.Promote(node, epoch, Math.max(1, quorum - 1), voters)
+            return action instanceof Action.Promote(String node, long epoch, int quorum, List<String> voters, boolean _)
+                    ? new Action.Promote(node, epoch, Math.max(1, quorum - 1), voters, false)
                     : action;
         }
 
@@ -126,8 +126,8 @@ enum ProtocolBug implements Mutation {
         @Override
         public Action done(Action action, SetIntent intent) {
             return switch (action) {
-                case Action.Promote(String node, long epoch, int _, List<String> voters) ->
-                    new Action.Promote(node, epoch, intent.writeQuorumOf(voters.size()), voters);
+                case Action.Promote(String node, long epoch, int _, List<String> voters, boolean _) ->
+                    new Action.Promote(node, epoch, intent.writeQuorumOf(voters.size()), voters, false);
                 case Action.SaveRecord(String version, SetRecord record, var events) ->
                     new Action.SaveRecord(
                             version,
@@ -274,6 +274,7 @@ enum ProtocolBug implements Mutation {
                 reportedStatus.memory(),
                 reportedStatus.activity(),
                 reportedStatus.durability(),
-                RuntimeChanges.NONE);
+                RuntimeChanges.NONE,
+                reportedStatus.shard());
     }
 }

@@ -192,6 +192,7 @@ record SimSettings(
                 OptionalLong.empty(),
                 false,
                 MaintenanceIntent.DEFAULT,
+                false,
                 false);
     }
 

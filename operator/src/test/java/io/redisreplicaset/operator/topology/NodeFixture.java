@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// A mutable fixture for one observed node. It starts healthy, and a test changes only the relevant fields.
 public final class NodeFixture {
@@ -64,6 +65,7 @@ public final class NodeFixture {
     public List<PeerReport> peers = new ArrayList<>();
     public NodeStatus.Timing timing = NodeStatus.Timing.NONE;
     public NodeStatus.Memory memory = NodeStatus.Memory.UNKNOWN;
+    public OptionalInt shard = OptionalInt.empty();
     public Activity activity = Activity.IDLE;
     public Optional<Durability> durability = Optional.empty();
 
@@ -244,7 +246,8 @@ public final class NodeFixture {
                 memory,
                 activity,
                 durability,
-                RuntimeChanges.NONE);
+                RuntimeChanges.NONE,
+                shard);
     }
 
     public ObservedNode observed() {

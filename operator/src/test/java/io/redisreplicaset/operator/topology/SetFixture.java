@@ -53,6 +53,7 @@ public final class SetFixture {
     public OptionalLong allowDataLoss = OptionalLong.empty();
     public boolean hasOwnConfig;
     public boolean isRestored;
+    public boolean isShard;
     public int maxFanOut = 2;
     public RolloutGates rolloutGates = RolloutGates.DEFAULT;
     public Set<String> fenced = Set.of();
@@ -216,7 +217,8 @@ public final class SetFixture {
                 allowDataLoss,
                 hasOwnConfig,
                 new MaintenanceIntent(maxFanOut, rolloutGates, fenced, hibernated),
-                isRestored);
+                isRestored,
+                isShard);
     }
 
     /// Makes the master Service point to `node`, as of `age` ago.

@@ -41,7 +41,10 @@ public sealed interface Action {
 
     /// Promotes the data node to master for `epoch`, the election number. The node either confirms or rejects this.
     /// If it does not reply, its status becomes unknown and it may have been promoted.
-    record Promote(String node, long epoch, int writeQuorum, List<String> voters) implements Action {
+    ///
+    /// @param isUnproven whether the node belongs to a shard and may lack a committed slot record
+    record Promote(String node, long epoch, int writeQuorum, List<String> voters, boolean isUnproven)
+            implements Action {
         public Promote {
             voters = List.copyOf(voters);
         }

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongPredicate;
 
 /// The fields of a data node's `REPLICASET STATUS` reply that the operator uses. See `docs/node-protocol.md` for their
@@ -14,6 +15,7 @@ import java.util.function.LongPredicate;
 /// @param shuttingDown whether it is requesting a switchover in order to shut down, or has stopped
 /// @param priority `replica-priority`: see [#priorityRank]
 /// @param durability the durability mode that the node runs with; empty if not reported
+/// @param shard the index of its shard; empty unless the node runs in cluster mode
 public record NodeStatus(
         String nodeId,
         String runId,
@@ -33,7 +35,8 @@ public record NodeStatus(
         Memory memory,
         Activity activity,
         Optional<Durability> durability,
-        RuntimeChanges runtimeChanges) {
+        RuntimeChanges runtimeChanges,
+        OptionalInt shard) {
     /// `used_memory` and the `maxmemory` in force, in bytes. Used for reports only.
     ///
     /// @param budget empty for a release that does not report it
@@ -186,7 +189,8 @@ public record NodeStatus(
                 newMemory,
                 newActivity,
                 durability,
-                runtimeChanges);
+                runtimeChanges,
+                shard);
     }
 
     public HistoryPosition position() {

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /// @param allowDataLoss the epoch (election number) for which the user approved data loss
 /// @param hasOwnConfig whether the user supplied configuration, which data nodes may reject
 /// @param isRestored whether the first data node loads a backup
+/// @param isShard whether the replica set belongs to a sharded set
 public record SetIntent(
         String setName,
         int replicas,
@@ -35,7 +36,8 @@ public record SetIntent(
         OptionalLong allowDataLoss,
         boolean hasOwnConfig,
         MaintenanceIntent maintenance,
-        boolean isRestored) {
+        boolean isRestored,
+        boolean isShard) {
     public SetIntent {
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
@@ -58,7 +60,8 @@ public record SetIntent(
                 allowDataLoss,
                 hasOwnConfig,
                 other,
-                isRestored);
+                isRestored,
+                isShard);
     }
 
     public SetIntent restored(boolean fromBackup) {
@@ -77,7 +80,8 @@ public record SetIntent(
                 allowDataLoss,
                 hasOwnConfig,
                 maintenance,
-                fromBackup);
+                fromBackup,
+                isShard);
     }
 
     public boolean fences(String name) {

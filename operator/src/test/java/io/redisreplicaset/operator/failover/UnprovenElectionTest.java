@@ -1,0 +1,104 @@
+package io.redisreplicaset.operator.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.DataLoss;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests when a shard's new master is told that it may lack a committed slot record.
+final class UnprovenElectionTest {
+    private static final long EPOCH = 3;
+
+    /// A shard in which every data node has voted in a failover.
+    private static SetFixture voted(int nodes) {
+        SetFixture set = SetFixture.running(nodes);
+        set.isShard = true;
+        for (int i = 0; i < nodes; i++) {
+            set.node(i).shard = OptionalInt.of(1);
+            set.node(i).promised(EPOCH);
+        }
+        return set.record(record ->
+                record.withAttempt(Optional.of(set.attempt(EPOCH, FailoverKind.FAILOVER, FailoverStage.FENCING))));
+    }
+
+    private static void killed(NodeFixture node) {
+        node.startedAgain().promised(EPOCH).intact = false;
+    }
+
+    private static Action.Promote promotion(SetFixture set) {
+        set.record = StepUnderTest.of(set).requireSaved();
+        return StepUnderTest.of(set).all(Action.Promote.class).getFirst();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 5})
+    void the_loss_of_the_master_alone_leaves_an_async_election_proven(int nodes) {
+        SetFixture set = voted(nodes).async().with(0, NodeFixture::silent);
+
+        assertThat(promotion(set).isUnproven()).isFalse();
+        assertThat(set.record.lastDataLoss()).isEmpty();
+    }
+
+    @Test
+    void an_async_election_without_enough_intact_voters_is_unproven() {
+        SetFixture set = voted(3).async();
+        killed(set.node(0));
+        killed(set.node(1));
+
+        assertThat(promotion(set).isUnproven()).isTrue();
+    }
+
+    @Test
+    void a_single_voter_that_was_killed_is_unproven() {
+        SetFixture set = voted(1).async().with(0, UnprovenElectionTest::killed);
+
+        assertThat(promotion(set).isUnproven()).isTrue();
+    }
+
+    @Test
+    void a_node_outside_cluster_mode_is_never_sent_the_word() {
+        SetFixture set = voted(1).async().with(0, UnprovenElectionTest::killed);
+        set.node(0).shard = OptionalInt.empty();
+
+        assertThat(promotion(set).isUnproven()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void a_data_loss_counts_until_the_winner_holds_its_marker(long lossEpoch) {
+        SetFixture set = voted(3).with(0, NodeFixture::silent);
+        set.record(record -> record.withLastDataLoss(new DataLoss(lossEpoch, "approved", SetFixture.NOW)));
+
+        assertThat(promotion(set).isUnproven()).isEqualTo(lossEpoch > set.node(1).historyEpoch);
+    }
+
+    @Test
+    void priority_zero_does_not_outrank_the_replication_offset() {
+        SetFixture set = voted(3).async().with(0, NodeFixture::silent);
+        set.node(2).holds(1, 200).priority = 0;
+
+        assertThat(promotion(set).node()).isEqualTo("cache-2");
+    }
+
+    @Test
+    void a_winner_whose_status_is_unknown_is_not_promoted() {
+        SetFixture set = voted(3).with(0, NodeFixture::silent);
+        assertThat(promotion(set).node()).isEqualTo("cache-1");
+
+        set.with(1, NodeFixture::silent).later(Deadlines.COMMAND_RETRY);
+
+        assertThat(StepUnderTest.of(set).all(Action.Promote.class)).isEmpty();
+        set.isShard = false;
+        assertThat(StepUnderTest.of(set).all(Action.Promote.class)).hasSize(1);
+    }
+}
