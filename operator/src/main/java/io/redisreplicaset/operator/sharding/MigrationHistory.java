@@ -16,7 +16,7 @@ final class MigrationHistory {
 
     private record Pair(int source, int target) {}
 
-    private record Backoff(Duration delay, Instant since, String reason) {}
+    private record Backoff(Duration delay, Instant since, ShardingStep step) {}
 
     private final Map<Integer, ShardReport> previous = new HashMap<>();
     private final Map<Pair, Backoff> backoffs = new HashMap<>();
@@ -72,16 +72,18 @@ final class MigrationHistory {
         Backoff last = backoffs.get(pair);
         Duration delay = last == null ? MIN_BACKOFF : Collections.min(List.of(last.delay.multipliedBy(2), MAX_BACKOFF));
         String what = "migration of " + migration.inWords() + " failed: " + failure.inWords();
-        backoffs.put(pair, new Backoff(delay, now, "the " + what));
+        boolean needsUser = failure.isForSize() || delay.equals(MAX_BACKOFF);
+        ShardingStep.Activity activity = needsUser ? ShardingStep.Activity.BLOCKED : ShardingStep.Activity.WAITING;
+        backoffs.put(pair, new Backoff(delay, now, ShardingStep.idle(activity, "the " + what)));
         return new ShardingAction.Emit(
                 failure.isForSize() ? ShardingAction.Event.MIGRATION_REFUSED : ShardingAction.Event.MIGRATION_FAILED,
                 "The " + what);
     }
 
-    /// Returns the failure because of which `transfer` must still wait.
-    Optional<String> obstacle(Balance.Transfer transfer, Instant now) {
+    /// Returns the step to report if `transfer` must still wait after a failure.
+    Optional<ShardingStep> obstacle(Balance.Transfer transfer, Instant now) {
         return Optional.ofNullable(backoffs.get(new Pair(transfer.source(), transfer.target())))
                 .filter(backoff -> now.isBefore(backoff.since.plus(backoff.delay)))
-                .map(Backoff::reason);
+                .map(Backoff::step);
     }
 }

@@ -44,8 +44,7 @@ record Rebalancer(ShardingView view, MigrationHistory history) {
         return candidates.stream()
                 .flatMap(transfer -> history.obstacle(transfer, view.now()).stream())
                 .filter(_ -> mayStart)
-                .findFirst()
-                .map(reason -> ShardingStep.idle(ShardingStep.Activity.BLOCKED, reason));
+                .findFirst();
     }
 
     /// The transfers that remain if all open migrations succeed.

@@ -15,11 +15,11 @@ public record ShardingStep(List<ShardingAction> actions, Activity activity, Stri
         /// A round is open.
         ASSIGNING,
         MIGRATING,
-        /// A shard has no master that answers.
+        /// A shard has no master that answers, or a failed migration awaits its retry.
         WAITING,
         /// Resharding is due, but the intent forbids it.
         SUSPENDED,
-        /// A migration has failed and awaits its retry, or the user must act.
+        /// The user must act, for example because a migration does not fit or keeps failing.
         BLOCKED
     }
 
