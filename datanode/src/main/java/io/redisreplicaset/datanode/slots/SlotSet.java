@@ -99,6 +99,9 @@ public record SlotSet(List<Range> ranges) {
     }
 
     public SlotSet union(SlotSet other) {
+        if (isEmpty() || other.isEmpty()) {
+            return isEmpty() ? other : this;
+        }
         List<Range> both = new ArrayList<>(ranges);
         both.addAll(other.ranges);
         return new SlotSet(both);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// Decides the next step of the round in the status.
 final class OpenRound {
@@ -25,12 +24,13 @@ final class OpenRound {
         this.round = round;
     }
 
-    /// Reserves a term for all possible owners and `joining`, which must all have reported.
+    /// Reserves a term for all possible owners and `joining`, which must all have reported. The latter become
+    /// members at once, so that even an outdated status lists every shard that may own slots in its term.
     static ShardingStep begin(ShardingView view, Collection<Integer> joining) {
         ShardingState state = view.state();
-        Set<Integer> members = view.possibleOwners();
-        List<ShardingState.Participant> participants = Stream.concat(members.stream(), joining.stream())
-                .sorted()
+        Set<Integer> members = new TreeSet<>(view.possibleOwners());
+        members.addAll(joining);
+        List<ShardingState.Participant> participants = members.stream()
                 .map(shard -> new ShardingState.Participant(
                         shard,
                         view.shard(shard).orElseThrow().uid(),
@@ -39,8 +39,11 @@ final class OpenRound {
         long reported = view.highestReportedTerm();
         long term = reported > state.term() ? reported + LOST_TERMS : state.term() + 1;
         Optional<ShardingState.Round> round = Optional.of(new ShardingState.Round(participants, false, Set.of()));
+        List<ShardingAction.Emit> events = joining.stream()
+                .map(shard -> new ShardingAction.Emit(ShardingAction.Event.SHARD_ADDED, "Shard " + shard + " joins"))
+                .toList();
         return ShardingStep.saving(
-                new ShardingState(term, members, view.layout(), state.retired(), round), List.of(), REASON);
+                new ShardingState(term, members, view.layout(), state.retired(), round), events, REASON);
     }
 
     ShardingStep step() {
@@ -85,7 +88,7 @@ final class OpenRound {
     /// Whether a new round is needed. A silent member is awaited, because the next round would need it too.
     private boolean hasDroppedOut(ShardingState.Participant participant) {
         if (view.report(participant.shard()).isEmpty()) {
-            return !state.members().contains(participant.shard());
+            return false;
         }
         // A master is past an undecided round if the status was restored from a backup.
         return reportOf(participant)
@@ -111,9 +114,7 @@ final class OpenRound {
                 state.layout().isAssigned() ? state.layout() : view.intent().initialLayout();
         List<ShardRecord> records = reports.stream().map(ShardReport::record).toList();
         SlotLayout result = new RoundResult(state.term(), records, fallback).layout();
-        Set<Integer> members = new TreeSet<>();
         Set<Integer> leaving = new TreeSet<>();
-        List<ShardingAction.Emit> events = new ArrayList<>();
         for (ShardReport report : reports) {
             int shard = report.record().shard();
             SlotRanges slots = result.slotsOf(shard);
@@ -123,17 +124,14 @@ final class OpenRound {
                         "shard " + shard + " has keys outside its initial slots (" + slots + "), which would be"
                                 + " deleted; create the sharded set with the layout that the data came from");
             }
-            members.add(shard);
             if (slots.isEmpty() && !view.intent().wants(shard)) {
                 leaving.add(shard);
-            } else if (!state.members().contains(shard)) {
-                events.add(new ShardingAction.Emit(ShardingAction.Event.SHARD_ADDED, "Shard " + shard + " has joined"));
             }
         }
         Optional<ShardingState.Round> decided =
                 Optional.of(new ShardingState.Round(round.participants(), true, leaving));
         return ShardingStep.saving(
-                new ShardingState(state.term(), members, result, state.retired(), decided), events, REASON);
+                new ShardingState(state.term(), state.members(), result, state.retired(), decided), List.of(), REASON);
     }
 
     private ShardingStep finish() {

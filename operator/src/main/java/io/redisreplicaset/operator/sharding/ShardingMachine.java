@@ -54,7 +54,9 @@ public final class ShardingMachine {
                         .anyMatch(shard ->
                                 !view.report(shard).orElseThrow().record().isActiveIn(state.term()));
         if (needsRound) {
-            return OpenRound.begin(view, List.of());
+            // If the members have lost their records, only another shard's term can show that the status is outdated.
+            List<Integer> witnesses = silent(view, view.shardsWithHistory());
+            return witnesses.isEmpty() ? OpenRound.begin(view, List.of()) : ShardingStep.waitingFor(witnesses);
         }
         for (int index : view.shards().keySet()) {
             Optional<ObservedShard> shard = view.shard(index);

@@ -70,6 +70,13 @@ public record ShardingView(
         return shards.keySet().stream().map(this::report).flatMap(Optional::stream);
     }
 
+    /// The shards that have had a master and are not retired.
+    List<Integer> shardsWithHistory() {
+        return shards.keySet().stream()
+                .filter(index -> shard(index).filter(ObservedShard::hasHadMaster).isPresent())
+                .toList();
+    }
+
     long highestReportedTerm() {
         return reports().mapToLong(report -> report.record().term()).max().orElse(0);
     }
