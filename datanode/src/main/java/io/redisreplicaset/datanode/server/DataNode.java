@@ -252,7 +252,7 @@ final class DataNode {
                 replication::isReplica,
                 core.memoryLimits().use()::freeBytes,
                 WarmUpScheduler::suitsThisJvm,
-                cores -> WarmUpRun.start(loop.kind(), WarmUpRun.ROUNDS, cores));
+                cores -> WarmUpRun.start(loop.kind(), core.cluster().isEnabled(), WarmUpRun.ROUNDS, cores));
         return new WarmUpScheduler(settings, log, ports, loop.nanos());
     }
 

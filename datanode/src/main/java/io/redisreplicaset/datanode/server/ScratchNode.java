@@ -31,6 +31,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+
 /// A throwaway master inside the process, for the JIT warm-up. It has its own thread, settings, data, statistics
 /// and replication stream, and no files or listeners. It shares only Netty's buffer pool with the real data node.
 ///
@@ -51,12 +52,12 @@ final class ScratchNode implements AutoCloseable {
     private final Engine engine;
 
     /// Starts a scratch node on a new thread, and waits until it is built.
-    static ScratchNode start(TransportKind transport) {
+    static ScratchNode start(TransportKind transport, boolean isClusterMode) {
         CompletableFuture<ScratchNode> built = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("warm-up-loop").start(() -> {
             ScratchNode node;
             try {
-                node = new ScratchNode(transport);
+                node = new ScratchNode(transport, isClusterMode);
             } catch (ConfigException | RuntimeException | Error failed) {
                 built.completeExceptionally(failed);
                 return;
@@ -67,12 +68,14 @@ final class ScratchNode implements AutoCloseable {
         return built.join();
     }
 
-    private ScratchNode(TransportKind transport) throws ConfigException {
+    private ScratchNode(TransportKind transport, boolean isClusterMode) throws ConfigException {
         Settings settings = new Settings();
         settings.set(Directives.SAVE, List.of());
         settings.set(Directives.REPL_BACKLOG_BYTES, BACKLOG_BYTES);
         // The default would be refused in a small heap.
         settings.set(Directives.PROTO_MAX_BULK_BYTES, MAX_BULK_BYTES);
+        // Shard 0 serves all slots until it gets a record or a map.
+        settings.set(Directives.REPLICASET_SHARD, isClusterMode ? 0L : -1L);
         SystemClock clock = new SystemClock();
         loop = new MainEventLoop(transport, clock, new TlsPolicy(settings, NO_LOG));
         core = new EngineCore(

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+
 /// Sends a fixed amount of [WarmUpWorkload] to a [ScratchNode], in slices with pauses that limit the CPU use.
 
 final class WarmUpRun {
@@ -24,11 +25,11 @@ final class WarmUpRun {
     /// Starts a warm-up on a new thread. Cancelling the result ends it after the current slice.
     ///
     /// @param cores the target for the CPU use of the whole process, which includes the JIT compilers
-    static Future<?> start(TransportKind transport, int rounds, double cores) {
+    static Future<?> start(TransportKind transport, boolean isClusterMode, int rounds, double cores) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Runnable task = () -> {
             try {
-                run(transport, rounds, cores, result::isCancelled);
+                run(transport, isClusterMode, rounds, cores, result::isCancelled);
                 result.complete(true);
             } catch (IOException | RuntimeException | Error failed) {
                 result.completeExceptionally(failed);
@@ -42,13 +43,14 @@ final class WarmUpRun {
         return result;
     }
 
-    private static void run(TransportKind transport, int rounds, double cores, BooleanSupplier isCancelled)
+    private static void run(
+            TransportKind transport, boolean isClusterMode, int rounds, double cores, BooleanSupplier isCancelled)
             throws IOException {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long startCpuNanos = system.getProcessCpuTime();
         long startNanos = System.nanoTime();
         WarmUpWorkload workload = new WarmUpWorkload();
-        try (ScratchNode node = ScratchNode.start(transport)) {
+        try (ScratchNode node = ScratchNode.start(transport, isClusterMode)) {
             for (int round = 0; round < rounds && !isCancelled.getAsBoolean(); round += ROUNDS_PER_SLICE) {
                 workload.run(node, round, round + ROUNDS_PER_SLICE);
                 LockSupport.parkNanos(

@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WarmUpRunTest {
     private static final double UNLIMITED_CORES = 1000;
@@ -19,12 +19,13 @@ final class WarmUpRunTest {
             List.of("stats", "commandstats", "errorstats", "keyspace", "replication", "clients");
 
     @ParameterizedTest
-    @ValueSource(strings = {"auto", "nio"})
-    void the_workload_succeeds_and_leaves_no_trace_in_another_engine(String transport, @TempDir Path directory) {
+    @CsvSource({"auto, false", "nio, false", "auto, true"})
+    void the_workload_succeeds_and_leaves_no_trace_in_another_engine(
+            String transport, boolean isClusterMode, @TempDir Path directory) {
         WiredNode real = WiredNode.standalone(directory);
         String before = real.engine.engine.info(SECTIONS);
 
-        Future<?> run = WarmUpRun.start(TransportKind.choose(transport), 100, UNLIMITED_CORES);
+        Future<?> run = WarmUpRun.start(TransportKind.choose(transport), isClusterMode, 100, UNLIMITED_CORES);
 
         assertThat(run).succeedsWithin(Duration.ofMinutes(1));
         assertThat(real.engine.engine.info(SECTIONS)).isEqualTo(before);

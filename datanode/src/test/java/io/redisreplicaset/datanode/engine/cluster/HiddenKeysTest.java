@@ -1,0 +1,120 @@
+package io.redisreplicaset.datanode.engine.cluster;
+
+import static io.redisreplicaset.datanode.engine.cluster.ShardUnderTest.SLOT_OF_B;
+import static io.redisreplicaset.datanode.engine.cluster.ShardUnderTest.WITHOUT_B;
+import static io.redisreplicaset.datanode.engine.cluster.ShardUnderTest.WITH_A;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.slots.SlotSet;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/// Keys that a shard stores for slots that it does not serve, and the key counts per slot.
+final class HiddenKeysTest {
+    private final ShardUnderTest shard = ShardUnderTest.serving();
+    private final ClientUnderTest client = shard.node.client();
+
+    @Test
+    void hidden_keys_are_not_listed_or_counted_until_their_slot_is_served() {
+        for (int i = 0; i < 2000; i++) {
+            shard.node.fromUpstream("SET", "{a}" + i, "1");
+        }
+        assertThat(shard.ask("RANDOMKEY")).isEqualTo("nil");
+        client.send("SET b 1");
+        assertThat(shard.ask("RANDOMKEY")).isEqualTo("\"b\"");
+        assertThat(shard.ask("KEYS *")).isEqualTo("[\"b\"]");
+        assertThat(shard.ask("SCAN 0 COUNT 5000")).isEqualTo("[\"0\", [\"b\"]]");
+        assertThat(shard.ask("DBSIZE")).isEqualTo(":1");
+        assertThat(shard.ask("INFO keyspace")).contains("db0:keys=1,");
+        assertThat(shard.ask("CLUSTER COUNTKEYSINSLOT 15495")).isEqualTo(":0");
+        assertThat(shard.ask("CLUSTER GETKEYSINSLOT 15495 9")).isEqualTo("[]");
+
+        shard.serve(WITH_A);
+        assertThat(shard.ask("DBSIZE")).isEqualTo(":2001");
+        assertThat(shard.ask("CLUSTER COUNTKEYSINSLOT 15495")).isEqualTo(":2000");
+    }
+
+    @Test
+    void hidden_keys_and_fields_expire_only_once_their_slot_is_served() {
+        shard.node.fromUpstream("SET", "a", "1", "PX", "10");
+        shard.node.fromUpstream("HSET", "{a}h", "f", "1");
+        shard.node.fromUpstream("HPEXPIRE", "{a}h", "10", "FIELDS", "1", "f");
+        shard.node.advanceTime(200);
+        client.sendPipeline("SCAN 0", "RANDOMKEY");
+        assertThat(shard.node.stored(0)).isEqualTo(2);
+
+        shard.serve(WITH_A);
+        shard.node.advanceTime(200);
+        assertThat(shard.node.stored(0)).isZero();
+    }
+
+    @Test
+    void eviction_takes_only_served_keys() {
+        shard.node.fromUpstream("SET", "a", "1", "EX", "100");
+        for (String policy : List.of("allkeys-lru", "allkeys-random", "volatile-ttl")) {
+            client.sendPipeline("CONFIG SET maxmemory 0 maxmemory-policy " + policy, "SET b 1 EX 900");
+            client.send("CONFIG SET maxmemory 1");
+            assertThat(client.send("SET c 1")).startsWith("-OOM");
+            assertThat(client.send("DBSIZE")).isEqualTo(":0");
+            assertThat(shard.node.stored(0)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void hidden_keys_cause_no_notifications_or_invalidations() {
+        client.sendPipeline("CONFIG SET notify-keyspace-events KA", "HELLO 3");
+        client.sendPipeline("CLIENT TRACKING ON BCAST", "PSUBSCRIBE *");
+        shard.node.fromUpstream("SET", "a", "1");
+        shard.node.fromUpstream("UNLINK", "a");
+        shard.node.runIteration();
+        assertThat(client.received()).isEmpty();
+
+        shard.ask("SET b 1");
+        assertThat(client.received()).contains("__keyspace@0__:b", "invalidate");
+    }
+
+    @Test
+    void slot_counts_follow_every_way_of_adding_and_removing_a_key() {
+        Keyspace keyspace = shard.node.core.dataset().keyspace();
+        client.sendPipeline("SET b 1", "SET b 2 EX 9", "RENAME b {b}1", "COPY {b}1 b DB 1", "MOVE {b}1 2");
+        client.sendPipeline("LPUSH b 1", "LPOP b", "SET " + "x".repeat(300) + "{b} 1");
+        assertThat(keyspace.keysIn(SLOT_OF_B)).isEqualTo(3);
+        assertThat(shard.ask("CLUSTER COUNTKEYSINSLOT 3300")).isEqualTo(":1");
+        client.send("FLUSHDB");
+        assertThat(keyspace.keysIn(SlotSet.ALL)).isEqualTo(2);
+    }
+
+    @Test
+    void a_loaded_keyspace_is_filtered_by_the_record_that_came_with_it() {
+        Keyspace keyspace = shard.node.core.dataset().keyspace();
+        Keyspace loaded = keyspace.blank();
+        byte[] name = {'b'};
+        client.send("SET b 1");
+        keyspace.database(0).move(Objects.requireNonNull(keyspace.database(0).find(name)), loaded.database(0));
+        shard.serve(WITHOUT_B);
+        keyspace.adopt(loaded);
+
+        assertThat(keyspace.keysIn(SLOT_OF_B)).isEqualTo(1);
+        assertThat(shard.ask("DBSIZE")).isEqualTo(":0");
+    }
+
+    @Test
+    void getkeysinslot_scans_in_slices_and_frees_its_memory() {
+        for (int i = 0; i < 10_000; i++) {
+            client.send("SET {b}" + i + " 1");
+        }
+        ClientUnderTest scanning = shard.waiting("CLUSTER GETKEYSINSLOT 3300 20000");
+        shard.waiting("CLUSTER GETKEYSINSLOT 3300 20000").disconnect();
+        assertThat(shard.node.engine.maySleepNanos()).isZero();
+        for (int i = 0; i < 100; i++) {
+            shard.node.runIteration();
+        }
+        assertThat(scanning.received().split(", ", -1)).hasSize(10_000);
+        assertThat(shard.ask("EVAL", "return #redis.call('cluster','getkeysinslot',3300,9000)", "0"))
+                .isEqualTo(":9000");
+        assertThat(shard.node.engine.clients().queryBufferBudget().takenBytes()).isZero();
+    }
+}
