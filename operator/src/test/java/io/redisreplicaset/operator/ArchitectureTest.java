@@ -46,6 +46,9 @@ final class ArchitectureTest {
             Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
+                    "shardcoordinator",
+                    Set.of("api", "topology", "failure", "node", "desired", "resource", "sharding", "coordinator")),
+            Map.entry(
                     "reconcile",
                     Set.of(
                             "api",
@@ -77,6 +80,8 @@ final class ArchitectureTest {
                             "page",
                             "profile",
                             "source",
+                            "sharding",
+                            "shardcoordinator",
                             "coordinator")),
             Map.entry(
                     "app",

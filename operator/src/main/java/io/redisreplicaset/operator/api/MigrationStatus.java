@@ -17,7 +17,7 @@ public record MigrationStatus(
         @JsonPropertyDescription("The ranges of hash slots.") @Required @Size(max = ShardStatus.MAX_SLOTS_CHARS)
         String slots,
 
-        @JsonPropertyDescription("The stage that the migration has reached.") @Required @Size(max = 32)
+        @JsonPropertyDescription("Connecting, Copying, HandingOver or CleaningUp.") @Required @Size(max = 32)
         String stage,
 
         @JsonPropertyDescription("Percentage of the keys that have been copied.")

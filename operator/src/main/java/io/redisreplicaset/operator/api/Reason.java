@@ -147,6 +147,7 @@ public enum Reason {
             "The configured maxmemory does not fit the memory limit; a lower one is in force."),
     SHARD_CREATED("ShardCreated", Severity.NORMAL, "The RedisReplicaSet of a shard was created."),
     SHARD_ADOPTED("ShardAdopted", Severity.NORMAL, "An existing RedisReplicaSet became a shard."),
+    SHARD_JOINED("ShardJoined", Severity.NORMAL, "A new shard is in the routing map and can receive slots."),
     SHARD_UPDATED("ShardUpdated", Severity.NORMAL, "A shard's spec was changed to match the template."),
     SHARD_DELETED("ShardDeleted", Severity.NORMAL, "A shard that owns no slots was deleted."),
     SLOTS_ASSIGNED("SlotsAssigned", Severity.NORMAL, "A round has confirmed the owner of every hash slot."),

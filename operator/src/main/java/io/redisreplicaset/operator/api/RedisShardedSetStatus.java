@@ -43,6 +43,16 @@ public record RedisShardedSetStatus(
         @JsonPropertyDescription("The highest term reserved so far. Each round of slot assignment uses a new term.")
         long term,
 
+        @JsonPropertyDescription("The operator's record of the slots' owners and of an open round. Do not edit it.")
+        @Size(max = MAX_SLOT_STATE_CHARS)
+        String slotState,
+
+        @JsonPropertyDescription("Number of hash slots, out of 16384, that a master serves.")
+        int servedSlots,
+
+        @JsonPropertyDescription("Number of hash slots that must still migrate.")
+        int slotsToMove,
+
         @JsonPropertyDescription("The shards, by index.") @Size(max = Bounds.MAX_SHARDS)
         List<ShardStatus> shards,
 
@@ -52,12 +62,16 @@ public record RedisShardedSetStatus(
         @JsonPropertyDescription("The conditions of the set.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
         List<SetCondition> conditions) {
 
+    /// Enough for a separate entry for every slot.
+    static final int MAX_SLOT_STATE_CHARS = 1 << 20;
+
     /// The status of a sharded set that has not been reconciled yet.
     public static final RedisShardedSetStatus EMPTY =
-            new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, List.of(), List.of(), List.of());
+            new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, "", 0, 0, List.of(), List.of(), List.of());
 
     public RedisShardedSetStatus {
         phaseReason = Absent.orEmpty(phaseReason, RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS);
+        slotState = Absent.orEmpty(slotState, MAX_SLOT_STATE_CHARS);
         shards = Absent.orEmpty(shards);
         migrations = Absent.orEmpty(migrations);
         conditions = Absent.orEmpty(conditions).stream()

@@ -291,6 +291,7 @@ public final class SetCoordinator implements AutoCloseable {
         ObservedSet observed = setView.build(nodes, runtime.masterEndpoint(), record, now);
         ClusterView view = new ClusterView(record, observed.on(runtime.hosts()), intent, now);
         lastView = view;
+        runtime.viewChanged();
         emitChanges(view, emit);
         return view;
     }

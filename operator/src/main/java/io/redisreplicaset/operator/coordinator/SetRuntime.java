@@ -83,6 +83,9 @@ public interface SetRuntime {
     /// Reports the timings of a finished failover or switchover to users and metrics. Never throws or blocks.
     default void recordTimeline(FailoverTimeline timeline) {}
 
+    /// Signals that [SetCoordinator#latestView] may have changed, also during a failover. Never throws or blocks.
+    default void viewChanged() {}
+
     /// Records a status request in the metrics. Never throws.
     default void recordPoll(boolean answered, Duration took) {}
 

@@ -47,6 +47,17 @@ public final class StatusMap {
         return fields.containsKey(name) ? text(name) : ifMissing;
     }
 
+    /// Returns all fields whose values are bulk strings.
+    public Map<String, String> textFields() {
+        Map<String, String> texts = new HashMap<>();
+        fields.forEach((name, value) -> {
+            if (value instanceof RespReply.Bulk(String text)) {
+                texts.put(name, text);
+            }
+        });
+        return texts;
+    }
+
     public long integer(String name) throws MissingField {
         return integer(field(name, "a whole number"), name);
     }

@@ -16,6 +16,7 @@
 /// | `RequestGuard` | rejects cross-site requests and DNS rebinding |
 /// | `SseSubscribers` | a bounded number of server-sent event streams |
 /// | [DashboardSource], [DashboardSet] | the dashboard's data source; one replica set in it |
+/// | [DashboardShardedSet] | one sharded set in it |
 /// | [SetJournal] | the recent events and failovers of a replica set |
 /// | `SetDto`, `NodeDto` | the JSON form of a replica set and of a data node |
 /// | `LagGauge` | estimates replication lag from offsets sampled at different times |

@@ -1,0 +1,96 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the platform knows about one shard.
+///
+/// @param resource its replica set, with a UID that differs for each creation
+/// @param announced the address at which clients reach its master; empty until its Service has one
+/// @param hostname the DNS name of that address, or empty
+/// @param monitor empty until the shard's own coordinator has observed it
+public record RuntimeShard(
+        int index, RedisReplicaSet resource, Optional<Address> announced, String hostname, Optional<Monitor> monitor) {
+
+    /// The latest view of the shard's coordinator, and the runtime that has its passwords and TLS context.
+    public record Monitor(ClusterView view, SetRuntime runtime) {}
+
+    /// A data node that has recently reported its status.
+    record LiveNode(ObservedNode observed, Address address, NodeStatus status) {}
+
+    String name() {
+        return resource.getMetadata().getName();
+    }
+
+    String uid() {
+        return resource.getMetadata().getUid();
+    }
+
+    Phase phase() {
+        return Objects.requireNonNullElse(resource.getStatus().phase(), Phase.CREATING);
+    }
+
+    boolean isDeleting() {
+        return resource.isMarkedForDeletion();
+    }
+
+    boolean isReady() {
+        return !isDeleting()
+                && resource.getStatus().conditions().stream()
+                        .anyMatch(each -> each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE);
+    }
+
+    boolean hasHadMaster() {
+        return resource.getStatus().epoch() > 0 || masterEpoch() > 0;
+    }
+
+    /// Whether a running shard is still applying a change of its spec.
+    boolean isUpdating() {
+        RedisReplicaSetStatus status = resource.getStatus();
+        return hasHadMaster()
+                && (!Objects.equals(resource.getMetadata().getGeneration(), status.observedGeneration())
+                        || phase() == Phase.UPDATING
+                        || status.updatedReplicas() < status.replicas());
+    }
+
+    Stream<LiveNode> liveNodes() {
+        return monitor.map(Monitor::view).stream()
+                .flatMap(view -> view.observed().nodes().stream().flatMap(node -> live(view, node).stream()));
+    }
+
+    private static Optional<LiveNode> live(ClusterView view, ObservedNode node) {
+        return node.address().flatMap(address -> view.fresh(node).map(status -> new LiveNode(node, address, status)));
+    }
+
+    /// The master of the latest epoch. It is found as soon as it is promoted, before the status names it.
+    Optional<LiveNode> master() {
+        long recorded = recordedEpoch();
+        return liveNodes()
+                .filter(node -> node.status.role() == NodeRole.MASTER && node.status.epoch() >= recorded)
+                .max(Comparator.comparingLong(node -> node.status.epoch()));
+    }
+
+    long masterEpoch() {
+        return master().map(node -> node.status.epoch()).orElseGet(this::recordedEpoch);
+    }
+
+    private long recordedEpoch() {
+        return monitor.flatMap(known -> known.view.record().master())
+                .map(MasterRecord::epoch)
+                .orElse(0L);
+    }
+}

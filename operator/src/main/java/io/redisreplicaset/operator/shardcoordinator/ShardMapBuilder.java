@@ -1,0 +1,101 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.sharding.ShardMap;
+import io.redisreplicaset.operator.sharding.SlotLayout;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Builds the routing map. It remembers each shard's last entry, because a shard keeps its slots in the map even
+/// while its Service or replica set is missing.
+final class ShardMapBuilder {
+    /// The length of a Redis Cluster node id, which has 40 hex digits.
+    private static final int ID_BYTES = 20;
+
+    /// A routing map, encoded once for all data nodes.
+    record Encoded(String id, String text) {
+        /// Omits the text, which contains passwords.
+        @Override
+        public String toString() {
+            return id;
+        }
+    }
+
+    private final Map<Integer, ShardMap.Shard> entries = new TreeMap<>();
+
+    /// Returns empty until the slots are assigned, and the password and the addresses of all owners are known.
+    Optional<Encoded> build(ShardedSetSnapshot set, List<String> passwords) {
+        SlotLayout layout = set.layout();
+        Set<Integer> listed = new HashSet<>(layout.shards());
+        listed.addAll(set.view().state().members());
+        for (RuntimeShard shard : set.shards()) {
+            shard.announced().ifPresent(address -> entries.put(shard.index(), entry(shard, address)));
+        }
+        entries.keySet().retainAll(listed);
+        if (!layout.isAssigned() || passwords.isEmpty() || !entries.keySet().containsAll(layout.shards())) {
+            return Optional.empty();
+        }
+        ShardMap map = new ShardMap(passwords, List.copyOf(entries.values()), layout);
+        return Optional.of(new Encoded(map.id(), map.text()));
+    }
+
+    private static ShardMap.Shard entry(RuntimeShard shard, Address announced) {
+        return new ShardMap.Shard(
+                shard.index(),
+                id(shard),
+                announced.host(),
+                announced.port(),
+                shard.hostname(),
+                shard.masterEpoch(),
+                shard.master()
+                        .map(ShardMapBuilder::node)
+                        .or(() -> shard.monitor().flatMap(monitor -> silentMaster(monitor.view()))),
+                shard.liveNodes()
+                        .filter(ShardMapBuilder::servesReads)
+                        .map(ShardMapBuilder::node)
+                        .toList());
+    }
+
+    /// The recorded master, while its pod is ready. Other shards may reach it although the operator does not.
+    private static Optional<ShardMap.Node> silentMaster(ClusterView view) {
+        return view.record().master().map(MasterRecord::node).flatMap(master -> view.observed()
+                .node(master.name())
+                .filter(ObservedNode::isReady)
+                .flatMap(ObservedNode::address)
+                .map(address -> new ShardMap.Node(master.nodeId(), address.host(), address.port())));
+    }
+
+    private static boolean servesReads(RuntimeShard.LiveNode node) {
+        return node.status().role() == NodeRole.REPLICA
+                && node.observed().label().equals(Optional.of(NodeRole.REPLICA))
+                && !node.observed().deleting();
+    }
+
+    private static ShardMap.Node node(RuntimeShard.LiveNode node) {
+        return new ShardMap.Node(node.status().nodeId(), node.address().host(), node.address().port());
+    }
+
+    /// Derives the id from the name, so that it survives the re-creation of any resource.
+    private static String id(RuntimeShard shard) {
+        String name = Objects.toString(shard.resource().getMetadata().getNamespace(), "") + "/" + shard.name();
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest, 0, ID_BYTES);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
+    }
+}

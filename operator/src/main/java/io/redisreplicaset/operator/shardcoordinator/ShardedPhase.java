@@ -1,0 +1,152 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.desired.ShardRollout;
+import io.redisreplicaset.operator.sharding.ShardingStep;
+import io.redisreplicaset.operator.sharding.SlotRanges;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The phase of a sharded set and its explanation. The most urgent state wins. Pure.
+record ShardedPhase(Phase phase, String reason) {
+    /// Computes the phase, which is `Running` only if every slot is served and nothing remains to be done.
+    ///
+    /// @param failures the operator's requests that are failing
+    /// @param isMapCurrent whether every reachable data node has the latest routing map
+    static ShardedPhase of(ShardedSetSnapshot set, ShardingStep step, List<String> failures, boolean isMapCurrent) {
+        ShardedPhase found = suspended(set)
+                .or(() -> ofShard(set.shards().stream().filter(shard -> isStuck(shard.phase()))))
+                .or(() -> creating(set, step, isMapCurrent))
+                .or(() -> outage(set, step))
+                .or(() -> changing(set, step))
+                .or(() -> ofShard(set.shards().stream().filter(shard -> !isHealthy(shard))))
+                .orElseGet(() -> steady(set, isMapCurrent));
+        if (failures.isEmpty()) {
+            return found;
+        }
+        String more = failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "";
+        return new ShardedPhase(
+                found.phase == Phase.RUNNING ? Phase.DEGRADED : found.phase,
+                failures.getFirst() + more + "; " + found.reason);
+    }
+
+    private static boolean isStuck(Phase phase) {
+        return phase == Phase.BLOCKED || phase == Phase.INVALID;
+    }
+
+    private static boolean isHealthy(RuntimeShard shard) {
+        return shard.phase() == Phase.RUNNING && shard.isReady();
+    }
+
+    private static Optional<ShardedPhase> suspended(ShardedSetSnapshot set) {
+        if (set.isPaused()) {
+            return found(Phase.PAUSED, "spec.template.paused is true");
+        }
+        if (!set.resource().getSpec().template().hibernated()) {
+            return Optional.empty();
+        }
+        int all = set.shards().size();
+        long stopped = set.shards().stream()
+                .filter(shard -> shard.phase() == Phase.HIBERNATED)
+                .count();
+        return found(
+                stopped == all ? Phase.HIBERNATED : Phase.HIBERNATING,
+                stopped + " of " + all + " shards are hibernated");
+    }
+
+    private static Optional<ShardedPhase> creating(ShardedSetSnapshot set, ShardingStep step, boolean isMapCurrent) {
+        if (step.activity() == ShardingStep.Activity.BLOCKED) {
+            return Optional.empty();
+        }
+        if (set.isAdopting()) {
+            return found(Phase.CREATING, "switching " + set.resource().getSpec().adopt() + " to cluster mode");
+        }
+        boolean isNew = previous(set) == Phase.CREATING || !set.layout().isAssigned();
+        if (!isNew || (isMapCurrent && set.servedSlots() == SlotRanges.SLOT_COUNT && !isAssigning(step))) {
+            return Optional.empty();
+        }
+        return found(Phase.CREATING, waitingFor(set, step));
+    }
+
+    private static boolean isAssigning(ShardingStep step) {
+        return step.activity() == ShardingStep.Activity.ASSIGNING;
+    }
+
+    private static Optional<ShardedPhase> outage(ShardedSetSnapshot set, ShardingStep step) {
+        int unserved = SlotRanges.SLOT_COUNT - set.servedSlots();
+        if (unserved == 0 || !set.layout().isAssigned()) {
+            return Optional.empty();
+        }
+        Set<Integer> owners = set.layout().shards();
+        ShardedPhase cause = ofShard(set.shards().stream()
+                        .filter(shard -> owners.contains(shard.index()) && !isHealthy(shard))
+                        .filter(shard -> set.servedBy(shard).findAny().isEmpty()))
+                .orElseGet(() -> new ShardedPhase(Phase.DEGRADED, waitingFor(set, step)));
+        boolean isElecting = cause.phase == Phase.FAILING_OVER || cause.phase == Phase.SWITCHING_OVER;
+        return found(isElecting ? cause.phase : Phase.DEGRADED, unserved + " slots are not served; " + cause.reason);
+    }
+
+    private static Optional<ShardedPhase> changing(ShardedSetSnapshot set, ShardingStep step) {
+        return switch (step.activity()) {
+            case BLOCKED -> found(Phase.BLOCKED, step.reason());
+            case ASSIGNING -> found(Phase.SCALING, step.reason());
+            case MIGRATING -> found(Phase.SCALING, set.view().slotsToMove() + " slots left; " + step.reason());
+            case WAITING, SUSPENDED -> updating(set).or(() -> found(Phase.SCALING, waitingFor(set, step)));
+            case BALANCED ->
+                updating(set).or(() -> set.shards().stream()
+                        .filter(shard -> shard.index() >= set.view().intent().shards())
+                        .findFirst()
+                        .map(shard -> new ShardedPhase(Phase.SCALING, "deleting " + shard.name())));
+        };
+    }
+
+    private static Optional<ShardedPhase> updating(ShardedSetSnapshot set) {
+        int all = set.shards().size();
+        String count = (all - set.updating().size()) + " of " + all + " shards are up to date";
+        return set.updating().isEmpty() ? Optional.empty() : found(Phase.UPDATING, count + unsettledShard(set));
+    }
+
+    private static String waitingFor(ShardedSetSnapshot set, ShardingStep step) {
+        return (step.reason().isEmpty() ? "waiting for the masters to serve their slots" : step.reason())
+                + unsettledShard(set);
+    }
+
+    private static String unsettledShard(ShardedSetSnapshot set) {
+        return ofShard(set.shards().stream().filter(shard -> !ShardRollout.isSettled(shard.resource())))
+                .map(shard -> "; " + shard.reason)
+                .orElse("");
+    }
+
+    /// Keeps the previous phase until all data nodes have the map, so that clients can rely on it after `Running`.
+    private static ShardedPhase steady(ShardedSetSnapshot set, boolean isMapCurrent) {
+        int count = set.shards().size();
+        String subject = count == 1 ? "1 shard serves" : count + " shards serve";
+        return isMapCurrent || previous(set) == Phase.RUNNING
+                ? new ShardedPhase(Phase.RUNNING, subject + " all slots")
+                : new ShardedPhase(previous(set), "sending the routing map to the data nodes");
+    }
+
+    /// Describes the first of these shards, none of which is healthy.
+    private static Optional<ShardedPhase> ofShard(Stream<RuntimeShard> shards) {
+        return shards.findFirst().map(shard -> {
+            Phase phase = switch (shard.phase()) {
+                case BLOCKED, INVALID -> Phase.BLOCKED;
+                case RUNNING, PAUSED, HIBERNATING, HIBERNATED -> Phase.DEGRADED;
+                case CREATING, DEGRADED, FAILING_OVER, SWITCHING_OVER, UPDATING, SCALING -> shard.phase();
+            };
+            String reason = Objects.toString(shard.resource().getStatus().phaseReason(), "it has no status yet");
+            return new ShardedPhase(phase, shard.name() + ": " + reason);
+        });
+    }
+
+    private static Phase previous(ShardedSetSnapshot set) {
+        return Objects.requireNonNullElse(set.resource().getStatus().phase(), Phase.CREATING);
+    }
+
+    private static Optional<ShardedPhase> found(Phase phase, String reason) {
+        return Optional.of(new ShardedPhase(phase, reason));
+    }
+}

@@ -1,0 +1,44 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.topology.model.Action;
+import java.util.List;
+
+/// The platform that runs one sharded set: Kubernetes or local processes.
+///
+/// All methods are called on the reconcile thread. An exception from creating, updating or deleting a shard is
+/// shown in the status, and the call is retried.
+public interface ShardedSetRuntime {
+    /// The sharded set, with a valid spec and the latest status.
+    RedisShardedSet resource();
+
+    /// The existing shards, including those being deleted. The list already reflects this runtime's own writes.
+    List<RuntimeShard> shards();
+
+    /// The valid passwords for links between shards, the preferred one first. No map is pushed while it is empty.
+    List<String> linkPasswords();
+
+    /// Lets the platform suspend migrations or choose the initial layout.
+    default ShardingIntent intent(ShardingIntent fromSpec) {
+        return fromSpec;
+    }
+
+    /// Stores the status, provided that the stored one has not changed since `read` came from [#resource].
+    ///
+    /// @return false if another writer changed it first
+    boolean saveStatus(RedisShardedSet read, RedisShardedSetStatus status);
+
+    /// Creates the shard's replica set from the template, or adopts it.
+    void createShard(int index);
+
+    void updateShard(int index, RedisReplicaSet desired);
+
+    /// Starts deleting the shard's replica set, provided that it still has this UID.
+    void deleteShard(int index, String uid);
+
+    /// Publishes an Event about the sharded set. Never throws.
+    void emit(Action.Emit event);
+}

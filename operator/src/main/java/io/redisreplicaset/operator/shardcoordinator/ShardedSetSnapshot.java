@@ -1,0 +1,149 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.desired.ShardRollout;
+import io.redisreplicaset.operator.sharding.ObservedShard;
+import io.redisreplicaset.operator.sharding.ShardReport;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.sharding.ShardingState;
+import io.redisreplicaset.operator.sharding.ShardingView;
+import io.redisreplicaset.operator.sharding.SlotLayout;
+import io.redisreplicaset.operator.sharding.SlotRanges;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The input of one reconcile, and the intent that follows from it. Pure.
+final class ShardedSetSnapshot {
+    private final RedisShardedSet resource;
+    private final List<RuntimeShard> shards;
+    private final Map<Integer, SlotLink.Reply> replies;
+    private final List<RuntimeShard> updating;
+    private final boolean isAdopting;
+    private final ShardingView view;
+    private final SlotLayout layout;
+
+    /// @param replies the latest reply of each master, by shard index
+    /// @param adjust the platform's changes to the intent
+    ShardedSetSnapshot(
+            RedisShardedSet resource,
+            List<RuntimeShard> existing,
+            Map<Integer, SlotLink.Reply> replies,
+            UnaryOperator<ShardingIntent> adjust,
+            Instant now) {
+        this.resource = resource;
+        this.replies = replies;
+        shards = existing.stream()
+                .sorted(Comparator.comparingInt(RuntimeShard::index))
+                .toList();
+        List<Integer> outdated = ShardRollout.outdated(resource, replicaSets());
+        updating = shards.stream()
+                .filter(shard -> outdated.contains(shard.index()) || (shard.isUpdating() && !shard.isDeleting()))
+                .toList();
+        ShardingState state = ShardingState.parse(resource.getStatus().slotState());
+        isAdopting = resource.getSpec().adopt() != null && isEnteringClusterMode(state);
+        Map<Integer, ObservedShard> observed = new HashMap<>();
+        for (RuntimeShard shard : shards) {
+            observed.put(shard.index(), new ObservedShard(shard.uid(), shard.hasHadMaster(), report(shard)));
+        }
+        ShardingIntent intent = ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
+        view = new ShardingView(adjust.apply(intent), state, observed, now);
+        SlotLayout known = view.layout();
+        // The replicas of an adopted set enter cluster mode first, and need a map before any round can run.
+        layout = isAdopting && !known.isAssigned() ? intent.initialLayout() : known;
+    }
+
+    private boolean isEnteringClusterMode(ShardingState state) {
+        boolean isAlone = state.members().size() <= 1 && shards.stream().allMatch(shard -> shard.index() == 0);
+        boolean hasUnshardedNode = shards.stream()
+                .flatMap(RuntimeShard::liveNodes)
+                .anyMatch(node -> node.status().shard().isEmpty());
+        return isAlone && (state.members().isEmpty() || hasUnshardedNode);
+    }
+
+    /// A new template goes before resharding, because it may bring the memory that a migration needs.
+    private ShardingIntent.Migrations migrations() {
+        if (resource.getSpec().template().hibernated()) {
+            return ShardingIntent.Migrations.CANCELLED;
+        }
+        return isAdopting || !updating.isEmpty()
+                ? ShardingIntent.Migrations.SUSPENDED
+                : ShardingIntent.Migrations.ALLOWED;
+    }
+
+    RedisShardedSet resource() {
+        return resource;
+    }
+
+    /// The existing shards, sorted by index.
+    List<RuntimeShard> shards() {
+        return shards;
+    }
+
+    /// The replica sets that are not being deleted, by shard index.
+    Map<Integer, RedisReplicaSet> replicaSets() {
+        return shards.stream()
+                .filter(shard -> !shard.isDeleting())
+                .collect(Collectors.toMap(RuntimeShard::index, RuntimeShard::resource));
+    }
+
+    /// The shards that do not run the template yet.
+    List<RuntimeShard> updating() {
+        return updating;
+    }
+
+    /// Whether the set in `spec.adopt` is not yet a complete first shard. No other shard is created until it is.
+    boolean isAdopting() {
+        return isAdopting;
+    }
+
+    boolean isPaused() {
+        return resource.getSpec().template().paused();
+    }
+
+    ShardingView view() {
+        return view;
+    }
+
+    SlotLayout layout() {
+        return layout;
+    }
+
+    Stream<ShardReport> reports() {
+        return view.shards().values().stream().flatMap(shard -> shard.report().stream());
+    }
+
+    boolean haveAllReported() {
+        return reports().count() == view.shardsToRun().size();
+    }
+
+    /// Counts the slots that a master serves right now, according to its own confirmed record.
+    int servedSlots() {
+        return new SlotRanges(shards.stream().flatMap(this::servedBy).toList()).size();
+    }
+
+    Stream<SlotRanges.Range> servedBy(RuntimeShard shard) {
+        boolean takesWrites = shard.master()
+                .map(master -> master.status().writes())
+                .filter(writes -> writes.open() || writes.paused())
+                .isPresent();
+        return report(shard).map(ShardReport::record).stream()
+                .filter(record -> record.isConfirmed() && takesWrites && !reply(shard).mapId().isEmpty())
+                .flatMap(record -> record.layout().slotsOf(shard.index()).ranges().stream());
+    }
+
+    private Optional<ShardReport> report(RuntimeShard shard) {
+        return reply(shard).report().filter(report -> report.epoch() >= shard.masterEpoch());
+    }
+
+    private SlotLink.Reply reply(RuntimeShard shard) {
+        return replies.getOrDefault(shard.index(), SlotLink.Reply.NONE);
+    }
+}

@@ -1,0 +1,29 @@
+/// The I/O loop around the sharding decisions, shared by Kubernetes and local mode.
+///
+/// ```
+///   ShardedSetRuntime: the resource, and          SlotLinks: the latest reply
+///   each shard's view from its SetCoordinator     of each data node
+///                       └──────► ShardedSetSnapshot ◄──────┘
+///                                        │
+///                              ShardingMachine.step             (pure)
+///                                        │
+///        routing map and commands  ·  shards to create, update or delete  ·  status
+/// ```
+///
+/// Failovers remain the job of each shard's `SetCoordinator`. This loop never waits for a data node: each request
+/// runs on its own virtual thread, and a reply with news triggers the next reconcile.
+///
+/// | file | purpose |
+/// |---|---|
+/// | [ShardedSetCoordinator] | the loop for one sharded set |
+/// | [ShardedSetRuntime], [RuntimeShard] | the platform; its information about one shard |
+/// | `ShardedSetSnapshot` | the input of one reconcile, and the intent that follows from it |
+/// | `SlotLinks`, `SlotLink` | schedules the requests to all data nodes; to one |
+/// | `SlotChannel`, `SocketSlotChannel` | sends `REPLICASET SLOTS`; over a socket |
+/// | `ShardMapBuilder` | builds the routing map |
+/// | `ShardLifecycle` | creates, updates and deletes the shards' replica sets |
+/// | `ShardedPhase`, `ShardedStatusReport` | computes the phase; the rest of the status |
+@NullMarked
+package io.redisreplicaset.operator.shardcoordinator;
+
+import org.jspecify.annotations.NullMarked;
