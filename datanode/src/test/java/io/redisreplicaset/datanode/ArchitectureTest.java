@@ -134,6 +134,7 @@ final class ArchitectureTest {
             row("engine.master", "engine", "engine.snapshot"),
             row("engine.replica", "engine", "engine.snapshot"),
             row("engine.source", "engine", "engine.snapshot", "engine.replica"),
+            row("engine.slots", "engine", "engine.snapshot", "engine.member"),
             row("engine.shutdown", "engine", "engine.snapshot"),
             row(
                     "engine.replication",
@@ -175,7 +176,8 @@ final class ArchitectureTest {
                     "source",
                     "shutdown",
                     "replication",
-                    "member"),
+                    "member",
+                            "slots"),
             "transport",
             List.of("", "client", "link"),
             "server",

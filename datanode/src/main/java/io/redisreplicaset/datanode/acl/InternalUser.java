@@ -15,13 +15,18 @@ public enum InternalUser {
     OPERATOR(
             "replicaset",
             Set.of("replicaset", "info", "bgsave"),
-            Set.of("status", "watch", "fence", "promote", "follow", "expect", "pause", "peers", "profile", "source")),
+            Set.of(
+                    "status", "watch", "fence", "promote", "follow", "expect", "pause", "peers", "profile", "source",
+                    "slots")),
 
     /// The user for other data nodes. They may replicate, acknowledge offsets and transfer client sessions.
     NODE("replicaset:node", Set.of("replicaset", "replconf", "psync"), Set.of("heartbeat", "client", "carry")),
 
     /// The user for backup jobs. A job downloads an RDB snapshot as a replica would, but has no vote in elections.
-    BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync"), Set.of("status"));
+    BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync"), Set.of("status")),
+
+    /// The user for the data nodes of other shards. Its password comes from the routing map.
+    SHARD("replicaset:shard", Set.of("replicaset"), Set.of("migration", "import"));
 
     private static final Set<String> ALWAYS_ALLOWED = Set.of("acl|whoami", "auth", "hello", "ping", "quit", "reset");
 

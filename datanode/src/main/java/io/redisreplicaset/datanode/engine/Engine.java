@@ -485,6 +485,11 @@ public final class Engine {
         return pause.isPausedByClient(env.clock().unixMillis()) ? "CLIENT PAUSE" : "";
     }
 
+    /// See [Eviction#evictIfNeeded].
+    public boolean evictIfNeeded() {
+        return eviction.evictIfNeeded();
+    }
+
     public boolean isInScript() {
         return scriptYield.isActive();
     }

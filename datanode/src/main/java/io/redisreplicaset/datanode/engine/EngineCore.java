@@ -92,7 +92,7 @@ public final class EngineCore {
         dataset = new Dataset(
                 keyspace,
                 new Functions(clock, log, memoryLimits.use(), memoryLimits.pressure()),
-                new RuntimeStateReplicator(settings, clock, writePath.propagation(), clientState.events()),
+                new RuntimeStateReplicator(settings, clock, log, writePath.propagation(), clientState.events()),
                 state,
                 clientState,
                 clock);

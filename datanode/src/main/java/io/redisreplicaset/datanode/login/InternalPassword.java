@@ -27,6 +27,9 @@ public final class InternalPassword {
     /// use the first. Outgoing logins use whichever one the other node knows.
     private volatile List<byte[]> keys;
 
+    /// The passwords of [InternalUser#SHARD]. A random one keeps that user out until the first routing map.
+    private volatile List<byte[]> shardKeys;
+
     private final RandomGenerator random;
 
     /// @param text the password; not empty
@@ -34,6 +37,7 @@ public final class InternalPassword {
     public InternalPassword(String text, RandomGenerator random) {
         keys = List.of(text.getBytes(StandardCharsets.UTF_8));
         this.random = random;
+        shardKeys = encode(List.of(newNonce()));
         // Compute a throwaway HMAC so that the JVM loads its security providers at startup rather than during a
         // failover.
         byte[] _ = sign(keys.getFirst(), "");
@@ -44,15 +48,27 @@ public final class InternalPassword {
     /// @param texts the new passwords; an empty list is ignored
     public void replace(List<String> texts) {
         if (!texts.isEmpty()) {
-            keys = texts.stream()
-                    .map(text -> text.getBytes(StandardCharsets.UTF_8))
-                    .toList();
+            keys = encode(texts);
         }
+    }
+
+    /// Like [#replace], for the passwords that all shards of a sharded set have in common.
+    public void replaceForShards(List<String> texts) {
+        if (!texts.isEmpty()) {
+            shardKeys = encode(texts);
+        }
+    }
+
+    private static List<byte[]> encode(List<String> texts) {
+        return texts.stream().map(text -> text.getBytes(StandardCharsets.UTF_8)).toList();
     }
 
     /// Returns the valid passwords of an internal user. Each user's password is derived from the operator's with an
     /// HMAC. So all passwords rotate together, and leaking a derived one reveals no other.
     List<byte[]> keys(InternalUser user) {
+        if (user == InternalUser.SHARD) {
+            return shardKeys;
+        }
         return user == InternalUser.OPERATOR
                 ? keys
                 : keys.stream().map(key -> derive(key, user)).toList();
@@ -89,7 +105,12 @@ public final class InternalPassword {
     ///
     /// @param address the remote `ip:port` of the connection
     public LoginCall call(String address) {
-        return new LoginCall(this, address, newNonce());
+        return new LoginCall(InternalUser.NODE, this, address, newNonce());
+    }
+
+    /// Like [#call], for a data node of any shard of the same sharded set.
+    public LoginCall callShard(String address) {
+        return new LoginCall(InternalUser.SHARD, this, address, newNonce());
     }
 
     /// Creates the challenge for an incoming login.

@@ -16,13 +16,13 @@ public final class LoginCall {
     /// The hint that is logged when another data node fails authentication.
     public static final String POSSIBLE_CAUSES = "it uses a different internal password, or NAT rewrites its address";
 
-    private static final String USER = InternalUser.NODE.user().name();
-
+    private final InternalUser user;
     private final InternalPassword password;
     private final String address;
     private final String nonce;
 
-    LoginCall(InternalPassword password, String address, String nonce) {
+    LoginCall(InternalUser user, InternalPassword password, String address, String nonce) {
+        this.user = user;
         this.password = password;
         this.address = address;
         this.nonce = nonce;
@@ -30,7 +30,7 @@ public final class LoginCall {
 
     /// The first AUTH command of the challenge-response login. It carries this node's random nonce.
     public List<String> hello() {
-        return List.of("AUTH", USER, HELLO, nonce);
+        return List.of("AUTH", user.user().name(), HELLO, nonce);
     }
 
     /// Checks the HMAC with which the peer shows that it knows the password. If it is valid, returns the second
@@ -43,11 +43,11 @@ public final class LoginCall {
         if (words.length != 3 || !words[0].equals(PROOF) || !InternalPassword.isNonce(words[1])) {
             return Optional.empty();
         }
-        for (byte[] key : password.keys(InternalUser.NODE)) {
+        for (byte[] key : password.keys(user)) {
             byte[] wanted = utf8(InternalPassword.proof(key, "node", address, nonce, words[1]));
             if (MessageDigest.isEqual(wanted, utf8(words[2]))) {
                 String own = InternalPassword.proof(key, "caller", address, nonce, words[1]);
-                return Optional.of(List.of("AUTH", USER, PROOF, own));
+                return Optional.of(List.of("AUTH", user.user().name(), PROOF, own));
             }
         }
         return Optional.empty();

@@ -403,6 +403,11 @@ public final class NodeMembership {
         return node.isMaster() || (node.role() == Role.FENCED && node.epoch() > 0);
     }
 
+    /// The offset that a majority has, even in `Async`; 0 unless this is a master whose marker is committed.
+    public long committedOffset() {
+        return node.mastership.committedOffset();
+    }
+
     public String nodeId() {
         return node.nodeId();
     }

@@ -24,6 +24,7 @@ import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.slots.ShardMember;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
@@ -197,9 +198,17 @@ final class DataNode {
             parts.add(warmUp);
             info.add(warmUp);
         }
+        CommandTable commands =
+                rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
+        if (membership.isPresent() && core.cluster().isEnabled()) {
+            ShardMember shard =
+                    services.newShardMember(core, loop, membership.get().member(), commands, this::engine);
+            parts.add(shard);
+            info.add(shard);
+        }
         engine = new Engine(
                 core,
-                rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
+                commands,
                 new EnginePorts(
                         replication,
                         snapshots,

@@ -1,20 +1,29 @@
 package io.redisreplicaset.datanode.server;
 
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.slots.ShardMember;
+import io.redisreplicaset.datanode.engine.slots.ShardParts;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotScheduler;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.server.process.Exit;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
+import io.redisreplicaset.datanode.transport.link.ShardChannel;
 import io.redisreplicaset.datanode.transport.link.UpstreamConnector;
+import java.util.function.Supplier;
+
 /// The snapshot and replication components of one engine. Creating them opens no file and starts no thread.
 
 record DataServices(
@@ -71,5 +80,30 @@ record DataServices(
                 replication,
                 snapshots,
                 gate);
+    }
+
+    /// Creates the sharding components, and connects them to `member`.
+    ShardMember newShardMember(
+            EngineCore core,
+            MainEventLoop loop,
+            ReplicaSetMember member,
+            CommandTable commands,
+            Supplier<Engine> engine) {
+        ShardParts parts = new ShardParts(
+                core.env(),
+                core.diagnostics().stats(),
+                core.dataset(),
+                core.writePath(),
+                core.memoryLimits(),
+                commands,
+                engine,
+                member,
+                replication,
+                scheduler,
+                loop.tasks());
+        InternalPassword password = member.control().password().orElseThrow();
+        ShardMember shard = new ShardMember(parts, core.cluster(), password, ShardChannel.connector(loop, password));
+        member.connect(shard);
+        return shard;
     }
 }

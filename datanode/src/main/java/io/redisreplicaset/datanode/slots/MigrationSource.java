@@ -36,6 +36,10 @@ final class MigrationSource {
         return progress == Progress.GIVEN || progress == Progress.FAILED ? Optional.empty() : latest;
     }
 
+    Optional<MigrationFailure> failure() {
+        return failure;
+    }
+
     boolean runs(Migration migration) {
         return running().filter(migration::equals).isPresent();
     }

@@ -48,6 +48,11 @@ public final class SlotMaster {
         return source.running();
     }
 
+    /// Why the last outgoing migration failed; empty if it did not.
+    public Optional<MigrationFailure> failure() {
+        return source.failure();
+    }
+
     /// Whether keys that arrive for `migration` may be applied.
     public boolean isImporting(Migration migration) {
         return target.isImporting(migration);

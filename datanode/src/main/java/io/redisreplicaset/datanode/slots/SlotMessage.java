@@ -53,7 +53,7 @@ public record SlotMessage(Kind kind, Migration migration, long neededBytes, long
         };
     }
 
-    MigrationFailure failure() {
+    public MigrationFailure failure() {
         return new MigrationFailure(reason, neededBytes, freeBytes);
     }
 }

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.resp.RespValue;
-import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.LaunchOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ final class Member implements AutoCloseable {
         return reply instanceof RespValue.Failure(String text) ? "-" + text : "+" + reply.asText();
     }
 
-    private RespValue reply(String... words) {
+    RespValue reply(String... words) {
         String[] all = new String[words.length + 1];
         all[0] = "REPLICASET";
         System.arraycopy(words, 0, all, 1, words.length);

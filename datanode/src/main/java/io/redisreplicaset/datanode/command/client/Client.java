@@ -59,6 +59,7 @@ public final class Client {
     private boolean isNoTouch;
     private boolean isReadOnly;
     private boolean isImportSource;
+    private boolean isSlotImport;
     private boolean isStatusWatcher;
     private long lastInteractionMillis;
     private long lastUnreadBytes;
@@ -125,6 +126,17 @@ public final class Client {
 
     public boolean isUpstream() {
         return kind == Kind.UPSTREAM;
+    }
+
+    /// Whether this upstream client applies the keys of a slot migration. Unlike a replica's upstream, it has its
+    /// writes added to the replication stream.
+    public boolean isSlotImport() {
+        return isSlotImport;
+    }
+
+    public void markSlotImport() {
+        kind = Kind.UPSTREAM;
+        isSlotImport = true;
     }
 
     public boolean isReplica() {

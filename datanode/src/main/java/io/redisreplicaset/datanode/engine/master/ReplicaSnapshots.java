@@ -85,6 +85,9 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         if (waiting.isEmpty()) {
             return;
         }
+        if (waiting.stream().anyMatch(replica -> replica.hello != null)) {
+            snapshotScheduler.preempt("a replica needs a full sync");
+        }
         List<Waiting> times = waiting.stream()
                 .map(replica -> new Waiting(replica.supportsEof, replica.waitingSinceNanos()))
                 .toList();

@@ -180,6 +180,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             case Outcome.Accepted(List<Effect> effects) -> {
                 machine.applyEffects(effects);
                 dataset.runtimeState().replicaAttached();
+                machine.shard().ifPresent(ShardControl::replicaAttached);
                 yield "+REPLICASET " + membership.upstreamEpoch() + " " + membership.nodeId();
             }
         };

@@ -56,6 +56,8 @@ final class MemberMachine {
     private long appendedOffset;
     private long appendedEpoch;
     private @Nullable Importer importer;
+    private Optional<ShardControl> shard = Optional.empty();
+    private boolean isElectionProven = true;
 
     MemberMachine(
             Environment env,
@@ -84,6 +86,10 @@ final class MemberMachine {
                 disk.store(), disk.worker(), disk.mainThread(), env.clock(), env.log(), this::onMetaPersisted);
     }
 
+    void connect(ShardControl control) {
+        shard = Optional.of(control);
+    }
+
     void connect(Importer ofSource) {
         importer = ofSource;
     }
@@ -94,6 +100,11 @@ final class MemberMachine {
         return membership == null ? null : importer;
     }
 
+    /// Empty outside cluster mode.
+    Optional<ShardControl> shard() {
+        return shard;
+    }
+
     Optional<SourceReport> source() {
         return Optional.ofNullable(importer()).flatMap(Importer::report);
     }
@@ -101,6 +112,7 @@ final class MemberMachine {
     void begin(NodeMembership.Boot boot) {
         membership = boot.membership();
         writePath.replyGate().on(holdsReplies);
+        shard.ifPresent(control -> control.booted(boot.membership().nodeId()));
         applyEffects(boot.effects());
     }
 
@@ -221,6 +233,12 @@ final class MemberMachine {
         }
     }
 
+    /// Like [#applyOrThrow], for REPLICASET PROMOTE.
+    void applyPromotion(Outcome outcome, boolean isProven) {
+        isElectionProven = isProven;
+        applyOrThrow(outcome);
+    }
+
     void applyEffects(List<Effect> effects) {
         for (Effect effect : effects) {
             applyEffects(effect);
@@ -297,9 +315,13 @@ final class MemberMachine {
                         replication.secondReplicationId(),
                         replication.secondOffset() - 1));
         pubSub.recent().keepFrom(writePath.stream().offset(), env.clock().nanos());
+        boolean beginsEpoch = marker.epoch() != appendedEpoch;
+        if (beginsEpoch && !isElectionProven) {
+            shard.ifPresent(ShardControl::unconfirm);
+        }
         long end = replication.appendMarker(marker);
         appendedOffset = end;
-        if (marker.epoch() != appendedEpoch) {
+        if (beginsEpoch) {
             appendedEpoch = marker.epoch();
             env.log()
                     .notice("Master of epoch " + marker.epoch() + ", offset " + end + ", "
@@ -307,6 +329,9 @@ final class MemberMachine {
         }
         serving.markerAppended(marker.epoch(), env.clock().nanos());
         applyEffects(membership().markerAppended(end, env.clock().nanos()));
+        if (beginsEpoch) {
+            shard.ifPresent(control -> control.promoted(marker.epoch()));
+        }
     }
 
     // ---- Releasing held replies from the event loop, and stopping

@@ -97,6 +97,9 @@ final class MemberStatus {
         fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());
         replicas(fields.field("replicas"), replication);
         peers(fields.field("peers"), status.peers());
+        if (settings.getLong(Directives.REPLICASET_SHARD) >= 0) {
+            fields.integer("shard", settings.getLong(Directives.REPLICASET_SHARD));
+        }
         source.ifPresent(report -> report.write(fields));
         fields.end();
     }

@@ -141,12 +141,30 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                 new SourceCommand(dataset, history, importer, command.password().orElseThrow()));
     }
 
+    /// Turns on cluster mode.
+    public void connect(ShardControl shard) {
+        machine.connect(shard);
+    }
+
+    public ShardControl.Stats shardStats() {
+        return machine.shard().map(ShardControl::stats).orElse(ShardControl.Stats.NONE);
+    }
+
+    /// The failover state; empty until the data is loaded.
+    public Optional<NodeMembership> membership() {
+        return Optional.ofNullable(machine.membershipIfLoaded());
+    }
+
     /// Starts taking part in the replica set, once the data is loaded.
     ///
     /// @param meta the saved election state (`node.meta`); empty on a new disk
-    /// @throws IllegalArgumentException the data directory belongs to another replica set
+    /// @throws IllegalArgumentException the data directory belongs to another replica set or shard
     public void boot(Optional<NodeMeta> meta, LoadedHistory loaded) {
         NodeMembership.Boot boot = NodeMembership.boot(config, meta, env.newId(), loaded);
+        Optional<String> wrongShard = dataset.runtimeState().slotRecord().mismatch();
+        if (wrongShard.isPresent()) {
+            throw new IllegalArgumentException(wrongShard.get());
+        }
         machine.begin(boot);
         env.log()
                 .notice("Member of set " + config.setId() + " as " + config.name() + ", node id "

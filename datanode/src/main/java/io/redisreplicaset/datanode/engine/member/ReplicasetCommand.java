@@ -44,6 +44,11 @@ final class ReplicasetCommand implements MembershipControl {
         source = ofSource;
     }
 
+    private ShardControl shard() {
+        return machine.shard()
+                .orElseThrow(() -> new ErrorReply("ERR This node is not in cluster mode: set replicaset-shard"));
+    }
+
     private SourceCommand source() {
         return Objects.requireNonNull(source, "connect() has not been called");
     }
@@ -136,6 +141,15 @@ final class ReplicasetCommand implements MembershipControl {
                 client(in, nowNanos);
                 in.client().connection().acceptHandoff(in.bytes(5));
             }
+            case "slots" -> {
+                require(in, 4, Integer.MAX_VALUE);
+                machine.applyOrThrow(commands.expect(in.text(2)));
+                shard().run(in);
+            }
+            case "migration", "import" -> {
+                require(in, 4, Integer.MAX_VALUE);
+                shard().run(in);
+            }
             case "help" -> help(in);
             default -> throw ErrorReply.unknownSubcommand(in.text(1), "REPLICASET");
         }
@@ -202,10 +216,11 @@ final class ReplicasetCommand implements MembershipControl {
         int writeQuorum = (int) in.longArgument(
                 5, 1, Integer.MAX_VALUE, "ERR writeQuorum: expected a positive integer, got '" + in.text(5) + "'");
         List<String> voters = new ArrayList<>();
-        for (int i = 6; i < in.count(); i++) {
+        boolean isProven = !in.is(in.count() - 1, "unproven");
+        for (int i = 6; i < in.count() - (isProven ? 0 : 1); i++) {
             voters.add(in.text(i));
         }
-        machine.applyOrThrow(commands.promote(in.text(2), epoch(in, 3), in.text(4), writeQuorum, voters));
+        machine.applyPromotion(commands.promote(in.text(2), epoch(in, 3), in.text(4), writeQuorum, voters), isProven);
         in.node().control().resumeClients();
         machine.writeStatus(in.reply());
     }
@@ -277,7 +292,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Return this node's role, epochs, replication state and health.",
                 "FENCE <setId> <epoch> <coordinator>",
                 "    Stop accepting writes, and promise to serve no lower epoch.",
-                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...]",
+                "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...] [UNPROVEN]",
                 "    Become the master of the epoch that was promised.",
                 "FOLLOW <setId> <epoch> <host> <port>",
                 "    Become a replica of that address.",
@@ -291,6 +306,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Apply settings, users and passwords; return the serial of the active profile.",
                 "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",
                 "    Replicate from an external server, or cut over from it.",
+                "SLOTS <setId> REPORT|MAP|FREEZE|ASSIGN|MOVE|CANCEL [<arg> ...]",
+                "    Report, assign or migrate the hash slots of a shard.",
                 "YIELD",
                 "    Stop accepting writes. Sent at cut-over by a set that imports from this one.",
                 "WATCH",
@@ -301,6 +318,10 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Internal: proxy a client over this connection to the master of <epoch>.",
                 "CARRY <setId> <epoch> plain|tls|certified <state>",
                 "    Internal: like CLIENT, but restore the session and allow a later handoff.",
+                "MIGRATION <kind> <migration> <neededBytes> <freeBytes> <reason>",
+                "    Internal: a message from the master of another shard.",
+                "IMPORT <id> <bytes>",
+                "    Internal: the next part of a slot migration's data.",
                 "HELP",
                 "    Print this help.");
         in.reply().lines(lines);

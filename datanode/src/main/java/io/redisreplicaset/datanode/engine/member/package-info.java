@@ -17,6 +17,7 @@
 /// | [BusyResponder] | answers the operator and the peers while the main thread is busy |
 /// | [MemberBusy] | membership handling during and after a long command |
 /// | [StatusWatchers] | REPLICASET WATCH |
+/// | [ShardControl] | the hooks for cluster mode |
 @NullMarked
 package io.redisreplicaset.datanode.engine.member;
 

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Appends writes to the replication stream and the AOF buffer, in execution order.
 ///
@@ -39,6 +40,7 @@ public final class Propagation {
     private boolean skipsAof;
     private boolean staysOpen;
     private int changes;
+    private @Nullable WriteObserver observer;
 
     public Propagation(ReplicationStream stream, AofBuffer aofBuffer) {
         this.aofBuffer = aofBuffer;
@@ -48,6 +50,11 @@ public final class Propagation {
     /// Sets the condition under which this node's own writes are not replicated, for example while it is a replica.
     public void closedWhile(BooleanSupplier condition) {
         isClosed = condition;
+    }
+
+    /// Sets the only observer; null removes it. It does not see the writes of upstream clients.
+    public void observeWith(@Nullable WriteObserver wanted) {
+        observer = wanted;
     }
 
     /// Suppresses propagation to replicas or the AOF (true suppresses), for a script's `redis.set_repl`.
@@ -86,7 +93,10 @@ public final class Propagation {
 
     /// Buffers the command, or its rewritten form, for replication and the AOF.
     public void gather(Invocation in) {
-        boolean isOwn = !in.client().isUpstream();
+        if (observer != null && !in.client().isUpstream()) {
+            show(in, observer);
+        }
+        boolean isOwn = !in.client().isUpstream() || in.client().isSlotImport();
         boolean toStream = isOwn && !skipsReplicas && isOpen();
         boolean toAof = aofBuffer.takesChanges() && !skipsAof && !in.spec().has(CommandFlag.PUBSUB);
         if (!toStream && !toAof) {
@@ -120,6 +130,15 @@ public final class Propagation {
         }
     }
 
+    private static void show(Invocation in, WriteObserver observer) {
+        if (in.changes().propagatesVerbatim()) {
+            observer.onWrite(in.database().index(), in.request());
+        }
+        for (Rewrite command : in.changes().replacements()) {
+            observer.onWrite(in.database().index(), command);
+        }
+    }
+
     /// The commands to replicate in place of the request, if any. For a large request, returns a single copy of it
     /// that replication and the AOF can share.
     private static List<Rewrite> shared(Invocation in) {
@@ -135,6 +154,9 @@ public final class Propagation {
     }
 
     public void gather(int database, byte[]... arguments) {
+        if (observer != null) {
+            observer.onWrite(database, new Rewrite(arguments));
+        }
         if (isOpen()) {
             select(database);
             gathered.add(arguments);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Buffers commands for propagation. It uses chunks, because growing one array by doubling would briefly take three
 /// times the heap.
-final class PropagationBuffer {
+public final class PropagationBuffer {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final byte[] LINE_END = {'\r', '\n'};
 
@@ -19,7 +19,7 @@ final class PropagationBuffer {
 
     private @Nullable Request borrowed;
 
-    long bytes() {
+    public long bytes() {
         return chunks.bytes() + last.length();
     }
 
@@ -30,11 +30,11 @@ final class PropagationBuffer {
     /// Buffers one command for propagation.
     ///
     /// @param arguments must not be modified afterwards: large ones are retained, not copied
-    void add(byte[]... arguments) {
+    public void add(byte[]... arguments) {
         add(new Rewrite(arguments));
     }
 
-    void add(Rewrite command) {
+    public void add(Rewrite command) {
         requireNothingBorrowed();
         last.array(command.count());
         for (int i = 0; i < command.count(); i++) {
@@ -55,7 +55,7 @@ final class PropagationBuffer {
         }
     }
 
-    void add(Request request) {
+    public void add(Request request) {
         requireNothingBorrowed();
         if (request.rawLength() > 0) {
             copy(request.buffer(), request.rawOffset(), request.rawLength());
@@ -115,7 +115,7 @@ final class PropagationBuffer {
     }
 
     /// Removes and returns all buffered bytes. Any thread may use the result.
-    Chunks take() {
+    public Chunks take() {
         if (last.length() > 0) {
             endChunk();
         }
@@ -147,7 +147,7 @@ final class PropagationBuffer {
         }
     }
 
-    void clear() {
+    public void clear() {
         borrowed = null;
         chunks.clear();
 

@@ -10,6 +10,7 @@
 /// | [AofBuffer] | buffers writes for the AOF |
 /// | `PropagationBuffer` | buffers the writes of one request until they are propagated |
 /// | [ReplicationLineage] | the data's replication ids |
+/// | [WriteObserver] | lets a slot migration see each write |
 @NullMarked
 package io.redisreplicaset.datanode.engine.propagation;
 

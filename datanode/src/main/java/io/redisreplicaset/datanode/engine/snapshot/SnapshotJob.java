@@ -47,6 +47,11 @@ final class SnapshotJob implements SnapshotExecutor.Job {
     /// which limits how long it can delay a client.
     private static final int STRIDE_BYTES = 16 * 1024;
 
+    /// These limits keep the job reporting progress when its writer skips most keys, as in a slot migration.
+    private static final int MAX_STRIDE_KEYS = 8192;
+
+    private static final int MAX_BLOCK_STRIDES = BLOCK_BYTES / STRIDE_BYTES;
+
     /// The longest single sleep, so that the job soon notices a cancellation or a changed delay.
     private static final long MAX_SLEEP_NANOS = 10_000_000;
 
@@ -160,7 +165,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
 
     private void writeBlock() throws IOException {
         boolean isLast = false;
-        while (!isLast && writer.size() < BLOCK_BYTES) {
+        for (int i = 0; i < MAX_BLOCK_STRIDES && !isLast && writer.size() < BLOCK_BYTES; i++) {
             isLast = writeStride();
             if (!isHurried) {
                 worker.yieldCpu();
@@ -179,9 +184,10 @@ final class SnapshotJob implements SnapshotExecutor.Job {
     /// Writes about `STRIDE_BYTES` of the snapshot, and returns whether its end was written.
     private boolean writeStride() {
         long written = keysWritten;
+        long maxWritten = written + MAX_STRIDE_KEYS;
         int until = writer.size() + STRIDE_BYTES;
         boolean isLast = false;
-        while (!isLast && writer.size() < until) {
+        while (!isLast && writer.size() < until && written < maxWritten) {
             if (writer.hasRest()) {
                 writer.writeRest(STRIDE_BYTES);
             } else if (writeNext()) {

@@ -43,6 +43,11 @@ public final class SnapshotScheduler implements EventLoopTask {
             return false;
         }
 
+        /// Whether the job gives way to a full sync or a blocking save. A job that needs the event loop must.
+        default boolean isPreemptible() {
+            return false;
+        }
+
         /// Whether this snapshot is only a side effect of another command, such as the save that follows FLUSHALL.
         default boolean isImplicit() {
             return false;
@@ -322,6 +327,13 @@ public final class SnapshotScheduler implements EventLoopTask {
         }
     }
 
+    /// Cancels the running job if it is [preemptible][Listener#isPreemptible].
+    public void preempt(String why) {
+        if (running != null && running.listeners.stream().anyMatch(Listener::isPreemptible)) {
+            cancel(why);
+        }
+    }
+
     void dataWasFlushed() {
         users.forEach(User::dataWasFlushed);
     }
@@ -357,6 +369,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     ///
     /// @throws IOException if the wait was interrupted
     public void awaitEnd() throws IOException {
+        preempt("a blocking save began");
         for (Running present = running; present != null; present = running) {
             start(present);
             // All clients are waiting for this job, so it must not yield the CPU.

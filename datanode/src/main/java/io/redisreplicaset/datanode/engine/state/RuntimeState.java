@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.state;
 import io.redisreplicaset.datanode.script.ScriptEngine;
 import io.redisreplicaset.datanode.script.ScriptSources;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
+import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -31,6 +32,17 @@ public final class RuntimeState {
 
     private final ScriptSources scripts = new ScriptSources();
     private Optional<EventsOverride> events = Optional.empty();
+    private Optional<byte[]> slotRecord = Optional.empty();
+
+    /// The slot record of the RDB that this state was read from, for the [SlotRecordStore].
+    Optional<byte[]> slotRecord() {
+        return slotRecord;
+    }
+
+    /// Whether a state record of this name changes the script cache.
+    public static boolean isScriptRecord(String name) {
+        return name.equals(SCRIPT_LOAD) || name.equals(SCRIPT_EVAL) || name.equals(SCRIPT_FLUSH);
+    }
 
     ScriptSources scripts() {
         return scripts;
@@ -49,6 +61,7 @@ public final class RuntimeState {
             case SCRIPT_LOAD -> scripts.add(ScriptEngine.digest(value), new Source(value, true));
             case SCRIPT_EVAL -> scripts.add(ScriptEngine.digest(value), new Source(value, false));
             case SCRIPT_FLUSH -> scripts.clear();
+            case SlotRecord.NAME -> slotRecord = Optional.of(value);
             default -> {
                 return false;
             }

@@ -6,14 +6,17 @@ import io.redisreplicaset.datanode.command.notify.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.propagation.Propagation;
 import io.redisreplicaset.datanode.engine.state.RuntimeState.EventsOverride;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.script.ScriptSources;
 import io.redisreplicaset.datanode.script.ScriptSources.Source;
+import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Replicates loaded scripts and `notify-keyspace-events` ([RuntimeState]) from the master to its replicas.
@@ -36,6 +39,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private final Clock clock;
     private final Propagation propagation;
     private final KeyspaceEvents keyspaceEvents;
+    private final SlotRecordStore slotRecord;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -51,11 +55,16 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private int evalWindowBytes;
 
     public RuntimeStateReplicator(
-            Settings settings, Clock clock, Propagation propagation, KeyspaceEvents keyspaceEvents) {
+            Settings settings, Clock clock, NodeLog log, Propagation propagation, KeyspaceEvents keyspaceEvents) {
         this.settings = settings;
         this.clock = clock;
         this.propagation = propagation;
         this.keyspaceEvents = keyspaceEvents;
+        this.slotRecord = new SlotRecordStore(settings, log);
+    }
+
+    public SlotRecordStore slotRecord() {
+        return slotRecord;
     }
 
     /// Turns on replication of scripts and `notify-keyspace-events`. Called once on a node in a replica set, before
@@ -91,14 +100,27 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
 
     /// Whether a loaded script or a changed setting may be replicated now. It also checks that writes are not
     /// paused, because its callers (timers and read-only scripts) run even during a pause.
-    private boolean mayAppendUnasked() {
+    public boolean mayAppendUnasked() {
         return mayAppend() && !isStreamHeld.getAsBoolean();
     }
 
     /// Applies a script or setting change locally, and buffers it for replication with the running request's writes.
     private void append(int database, String name, byte[] value) {
         boolean _ = state.apply(name, value);
-        propagation.gather(database, REPLCONF, GETACK, ANY, Ascii.bytes(name), value);
+        propagation.gather(database, command(name, value));
+    }
+
+    static byte[][] command(String name, byte[] value) {
+        return new byte[][] {REPLCONF, GETACK, ANY, Ascii.bytes(name), value};
+    }
+
+    /// Emits the commands that give another master the cached scripts.
+    public void forEachScript(Consumer<byte[][]> commands) {
+        state.forEachRecord((name, value) -> {
+            if (RuntimeState.isScriptRecord(name)) {
+                commands.accept(command(name, value));
+            }
+        });
     }
 
     // ---- Replicating the notify-keyspace-events setting
@@ -230,12 +252,16 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
 
     @Override
     public void applyRecord(Invocation in) {
-        if (!isMember || in.count() != VALUE + 1 || !in.is(1, "getack")) {
+        if (in.count() != VALUE + 1 || !in.is(1, "getack")) {
             return;
         }
         String name = in.request().text(NAME);
         Optional<String> before = override();
-        if (state.apply(name, in.bytes(VALUE))) {
+        if (name.equals(SlotRecord.NAME)) {
+            if (slotRecord.apply(in.bytes(VALUE))) {
+                in.propagateAnyway();
+            }
+        } else if (isMember && state.apply(name, in.bytes(VALUE))) {
             followEvents(before);
             if (name.equals(RuntimeState.SCRIPT_FLUSH)) {
                 in.node().scripts().cache().clear();
@@ -249,12 +275,14 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They can be large, so they must
     /// come last: a replica looks for the other aux fields only in the first 64 KiB.
     public void write(RdbWriter writer) {
+        slotRecord.write(writer);
         state.forEachRecord(writer::aux);
     }
 
     /// Replaces the cached scripts and the replicated `notify-keyspace-events`, after an RDB was loaded or the data
     /// set was dropped.
     public void replace(RuntimeState loaded) {
+        slotRecord.replace(loaded.slotRecord());
         if (isMember) {
             Optional<String> before = override();
             state = loaded;

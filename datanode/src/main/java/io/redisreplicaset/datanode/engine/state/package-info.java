@@ -10,6 +10,7 @@
 /// | [PauseGate] | CLIENT PAUSE and the server's own write pauses |
 /// | [RuntimeState], [RuntimeStateReplicator] | `notify-keyspace-events` and loaded scripts; their replication |
 /// | [LoadProgress] | the progress of an RDB load |
+/// | [SlotRecordStore] | a shard's slot record in the replication stream, the AOF and RDB files |
 @NullMarked
 package io.redisreplicaset.datanode.engine.state;
 

@@ -21,7 +21,8 @@ public final class CommandWriter implements KeyWriter {
     /// The size at which a command is split. Longer strings are written as SET followed by APPENDs.
     private static final int COMMAND_BYTES = 1024 * 1024;
 
-    private final RespWriter out = new RespWriter();
+    private final RespWriter out;
+    private final boolean keepsDeletedPending;
     private int database = -1;
 
     private byte[] name = {};
@@ -31,6 +32,16 @@ public final class CommandWriter implements KeyWriter {
     /// A large key is written as several commands. This callback writes the next one, and returns whether more may
     /// follow.
     private @Nullable BooleanSupplier rest;
+
+    public CommandWriter() {
+        this(new RespWriter(), false);
+    }
+
+    /// @param keepsDeletedPending whether a stream keeps the pending entries whose messages were deleted
+    public CommandWriter(RespWriter out, boolean keepsDeletedPending) {
+        this.out = out;
+        this.keepsDeletedPending = keepsDeletedPending;
+    }
 
     /// The timestamp annotation that `redis-check-aof --truncate-to-timestamp` uses.
     public static byte[] timestamp(long unixSeconds) {
@@ -67,7 +78,7 @@ public final class CommandWriter implements KeyWriter {
                 elements("ZADD", key, iterator -> List.of(FloatText.bytes(iterator.score()), iterator.element()));
             case SHORT_HASH, HASH -> elements("HSET", key, iterator -> List.of(iterator.element(), iterator.value()));
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> expiringFields(key.elements());
-            case STREAM -> new StreamRebuild(name, key.stream(), out)::writeNext;
+            case STREAM -> new StreamRebuild(name, key.stream(), out, keepsDeletedPending)::writeNext;
         };
     }
 
@@ -131,7 +142,7 @@ public final class CommandWriter implements KeyWriter {
     /// Writes one command as a RESP array.
     ///
     /// @param words the arguments: byte arrays are written unchanged, other objects as their `toString`
-    static void write(RespWriter to, Object... words) {
+    public static void write(RespWriter to, Object... words) {
         to.array(words.length);
         for (Object word : words) {
             to.bulk(word instanceof byte[] bytes ? bytes : Ascii.bytes(word.toString()));

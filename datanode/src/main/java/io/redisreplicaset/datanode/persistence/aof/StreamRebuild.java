@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
 import static io.redisreplicaset.datanode.persistence.aof.CommandWriter.write;
+import static java.util.Objects.requireNonNull;
 
 import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -14,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the commands that rebuild a stream: entries, counters, and consumer groups with their consumers and pending
-/// entries. As in Redis, pending entries that were deleted are lost, since no command can recreate them.
+/// entries. XCLAIM refuses an ID that is not in the stream, so a pending entry whose message was deleted is either
+/// lost, as in Redis's AOF, or claimed while a placeholder has its ID.
 final class StreamRebuild {
     private final byte[] key;
     private final StreamReader stream;
@@ -25,18 +28,27 @@ final class StreamRebuild {
     private final Iterator<GroupReader> groups;
     private final Iterator<IdempotencyRecord> idempotency;
 
+    private final @Nullable DeletedPendingIds placeholdersToAdd;
+    private final @Nullable DeletedPendingIds placeholdersToRemove;
+    private @Nullable StreamId nextPlaceholder;
+    private long placeholders;
+    private boolean hasEntry;
     private boolean hasCounters;
     private byte[] group = {};
     private Iterator<ConsumerReader> consumers = Collections.emptyIterator();
     private Iterator<PendingEntry> pending = Collections.emptyIterator();
 
-    StreamRebuild(byte[] key, StreamReader stream, RespWriter out) {
+    StreamRebuild(byte[] key, StreamReader stream, RespWriter out, boolean keepsDeletedPending) {
         this.key = key;
         this.stream = stream;
         this.out = out;
         this.entries = stream.entries();
         this.groups = stream.groups();
         this.idempotency = IdempotencyRecord.allOf(stream);
+        this.placeholdersToAdd = keepsDeletedPending ? new DeletedPendingIds(stream) : null;
+        this.placeholdersToRemove = keepsDeletedPending ? new DeletedPendingIds(stream) : null;
+        this.nextPlaceholder = placeholdersToAdd == null ? null : placeholdersToAdd.next();
+        this.hasEntry = entries.next();
     }
 
     /// Writes the next command that rebuilds the stream, or returns false if nothing was left to write.
@@ -67,6 +79,8 @@ final class StreamRebuild {
             consumers = next.consumers();
             pending = next.pending();
             write(out, "XGROUP", "CREATE", key, group, next.lastId(), "ENTRIESREAD", next.read());
+        } else if (placeholders > 0) {
+            removePlaceholder();
         } else if (idempotency.hasNext()) {
             out.request(idempotency.next().toCommand(key));
         } else {
@@ -75,15 +89,33 @@ final class StreamRebuild {
         return true;
     }
 
+    private void removePlaceholder() {
+        StreamId id = requireNonNull(requireNonNull(placeholdersToRemove).next());
+        placeholders--;
+        if (stream.length() == 0 || id.isBefore(stream.firstId())) {
+            // Unlike XDEL, this leaves max-deleted-entry-id alone.
+            write(out, "XTRIM", key, "MAXLEN", stream.length() + placeholders);
+        } else {
+            write(out, "XDEL", key, id);
+        }
+    }
+
     private void writeEntryOrCounters() {
-        if (entries.next()) {
+        if (nextPlaceholder != null && (!hasEntry || nextPlaceholder.isBefore(entries.id()))) {
+            write(out, "XADD", key, nextPlaceholder, "", "");
+            placeholders++;
+            nextPlaceholder = requireNonNull(placeholdersToAdd).next();
+            return;
+        }
+        if (hasEntry) {
             List<Object> words = new ArrayList<>(List.of("XADD", key, entries.id()));
             entries.forEachField((field, value) -> Collections.addAll(words, field, value));
             write(out, words.toArray());
+            hasEntry = entries.next();
             return;
         }
         hasCounters = true;
-        if (stream.length() == 0) {
+        if (stream.length() + placeholders == 0) {
             // Create an empty stream by adding an entry with MAXLEN 0.
             write(out, "XADD", key, "MAXLEN", 0, "0-1", "", "");
         }

@@ -15,6 +15,7 @@
 /// | [CommandReader] | reads the commands of one part |
 /// | [CommandWriter], `StreamRebuild` | write the data set as commands |
 /// | [AofFormatException] | a corrupt part or manifest |
+/// | `DeletedPendingIds` | a stream's pending entries whose messages were deleted |
 @NullMarked
 package io.redisreplicaset.datanode.persistence.aof;
 

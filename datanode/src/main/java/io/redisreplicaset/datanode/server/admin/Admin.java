@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.limits.MemoryUse;
 import io.redisreplicaset.datanode.engine.member.Activity;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
+import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.BusyLimits;
 import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
@@ -172,6 +173,7 @@ public final class Admin implements EventLoopTask {
                 traffic(replicas),
                 replication(replicas),
                 source(),
+                membership.map(present -> present.member().shardStats()).orElse(ShardControl.Stats.NONE),
                 new NodeView.Delays(
                         replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
                 diagnostics.identity().certificates());

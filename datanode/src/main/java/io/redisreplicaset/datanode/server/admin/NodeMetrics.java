@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.datanode.engine.member.Activity;
+import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ final class NodeMetrics {
         describeTraffic(new Group<>(NodeView::traffic));
         describeReplication(new Group<>(NodeView::replication));
         describeSource(new Group<>(NodeView::source));
+        describeShard(new Group<>(NodeView::shard));
         describeActivity(new Group<>(_ -> activity.get()));
         describeDelays(new Group<>(NodeView::delays));
         new Group<>(NodeView::certificates)
@@ -156,6 +158,33 @@ final class NodeMetrics {
                 "rrs.node.source.lag.seconds",
                 "Age of the oldest write of the source that the master may lack.",
                 now -> now.lagMillis() / 1000.0);
+    }
+
+    private static void describeShard(Group<ShardControl.Stats> shard) {
+        shard.gauge(
+                "rrs.node.slots.served",
+                "Hash slots that the data node's shard serves; 0 outside cluster mode.",
+                ShardControl.Stats::servedSlots);
+        shard.gauge(
+                "rrs.node.slots.migrating",
+                "Hash slots that are migrating to or from the shard.",
+                ShardControl.Stats::migratingSlots);
+        shard.counter(
+                "rrs.node.slot.migrations",
+                "Slot migrations that the data node completed as the source.",
+                ShardControl.Stats::completedMigrations);
+        shard.counter(
+                "rrs.node.slot.migration.failures",
+                "Slot migrations that failed with the data node as the source.",
+                ShardControl.Stats::failedMigrations);
+        shard.counter(
+                "rrs.node.slot.migration.sent.bytes",
+                "Bytes sent to the targets of slot migrations.",
+                ShardControl.Stats::sentBytes);
+        shard.counter(
+                "rrs.node.slot.migration.hold.seconds",
+                "Time for which writes to migrating slots had to wait.",
+                now -> now.holdNanos() / 1e9);
     }
 
     private static void describeActivity(Group<Activity> activity) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.server.admin;
 
+import io.redisreplicaset.datanode.engine.member.ShardControl;
 import io.redisreplicaset.datanode.engine.port.Certificates;
 import io.redisreplicaset.datanode.engine.replica.LinkReport;
 
@@ -16,6 +17,7 @@ record NodeView(
         Traffic traffic,
         Replication replication,
         Source source,
+        ShardControl.Stats shard,
         Delays delays,
         Certificates certificates) {
     /// The node's role and readiness.
@@ -87,6 +89,7 @@ record NodeView(
                 new Traffic(0, 0, 0, 0, 0, 0),
                 new Replication(0, 0, -1, 0, 0, 0),
                 Source.NONE,
+                ShardControl.Stats.NONE,
                 new Delays(new LinkReport("none", -1, ""), 0, 0),
                 Certificates.NONE);
     }

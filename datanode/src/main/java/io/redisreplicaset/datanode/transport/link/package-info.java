@@ -9,6 +9,7 @@
 /// | `ReplyDeadline` | when a silent heartbeat connection is replaced |
 /// | [MigrateConnectionPool], `MigrateConnection` | the MIGRATE connection pool; one connection |
 /// | [SentinelLinks] | a Sentinel's connections to servers and to other Sentinels |
+/// | [ShardChannel] | a connection to a data node of another shard |
 @NullMarked
 package io.redisreplicaset.datanode.transport.link;
 

@@ -1,0 +1,269 @@
+package io.redisreplicaset.datanode.engine.slots;
+
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.MigrationFailure;
+import io.redisreplicaset.datanode.slots.SlotCommand;
+import io.redisreplicaset.datanode.slots.SlotEffect;
+import io.redisreplicaset.datanode.slots.SlotMaster;
+import io.redisreplicaset.datanode.slots.SlotMessage;
+import io.redisreplicaset.datanode.slots.SlotRecord;
+import io.redisreplicaset.datanode.slots.SlotSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the [SlotMaster] of one epoch, and executes its effects. Any input may append a record, so the state machine
+/// gets none while [ShardStream#mayAppend] is false.
+final class MasterSession {
+    /// Beyond this many uncommitted records the oldest are forgotten; [SlotMaster#committed] may skip records.
+    private static final int MAX_UNCOMMITTED_RECORDS = 16;
+
+    private record Uncommitted(SlotRecord record, long endOffset) {}
+
+    private final ShardParts parts;
+    private final ShardStream stream;
+    private final MasterLinks links;
+    private final MigrationLog log;
+    private final SlotMaster machine;
+    private final Runnable onChange;
+    private final SlotCleanup cleanup;
+    private final LinkInbox inbox = new LinkInbox();
+    private final Deque<Uncommitted> uncommitted = new ArrayDeque<>();
+    private @Nullable SlotExport outgoing;
+    private @Nullable SlotImport incoming;
+
+    /// @param onChange runs when the served, held or waiting slots may have changed
+    MasterSession(ShardParts parts, MasterLinks links, MigrationLog log, SlotMaster machine, Runnable onChange) {
+        this.parts = parts;
+        this.stream = new ShardStream(parts);
+        this.links = links;
+        this.log = log;
+        this.machine = machine;
+        this.onChange = onChange;
+        this.cleanup = new SlotCleanup(parts);
+        uncommitted.add(new Uncommitted(machine.record(), stream.offset()));
+        cleanup.retarget(machine.record().garbage());
+    }
+
+    SlotMaster machine() {
+        return machine;
+    }
+
+    /// The slots whose writes must wait, for the handover or to let the copy catch up.
+    SlotSet held() {
+        return outgoing != null && outgoing.delaysWrites()
+                ? outgoing.migration().slots()
+                : machine.held();
+    }
+
+    // ---- Input from the operator and from other masters
+
+    /// The operator repeats a command until the report shows its effect.
+    void execute(SlotCommand command) {
+        if (stream.mayAppend()) {
+            apply(machine.execute(command, now()));
+            noteCommits();
+        }
+    }
+
+    void onMessage(Client from, SlotMessage message) {
+        inbox.add(from, false, () -> {
+            receive(from, message);
+            return true;
+        });
+    }
+
+    void onChunk(Client from, String migrationId, byte[] chunk) {
+        inbox.add(from, true, () -> {
+            stream.onBulkWrite(now());
+            return incoming == null || incoming.offer(from, migrationId, chunk);
+        });
+    }
+
+    void onDisconnected(Client client) {
+        inbox.remove(client);
+        if (incoming != null) {
+            incoming.onDisconnected(client);
+        }
+    }
+
+    private void receive(Client from, SlotMessage message) {
+        Migration migration = message.migration();
+        if (incoming != null && message.kind() == SlotMessage.Kind.END && machine.isImporting(migration)) {
+            incoming.verifyEnd(from);
+        }
+        // A spoiled copy must fail before END or READY can make it final.
+        noteFailures();
+        apply(machine.receive(message, now()));
+        if (incoming == null && machine.isImporting(migration)) {
+            log.onBegin(message);
+            incoming = new SlotImport(
+                    parts, migration, from, machine.record().served().isEmpty());
+            parts.writePath().propagation().observeWith(incoming);
+        }
+    }
+
+    // ---- Running from the event loop
+
+    void tick(long nowNanos) {
+        if (stream.mayAppend()) {
+            apply(machine.tick(nowNanos));
+        }
+    }
+
+    private boolean isIdle() {
+        return outgoing == null && incoming == null && inbox.isEmpty() && uncommitted.isEmpty() && !cleanup.hasWork();
+    }
+
+    void endOfIteration(long nowNanos) {
+        if (isIdle()) {
+            return;
+        }
+        if (stream.mayAppend()) {
+            noteFailures();
+            inbox.handle(stream.acceptsBulkWrites(nowNanos));
+            noteFailures();
+            if (outgoing != null) {
+                advance(outgoing, nowNanos);
+            }
+            if (cleanup.hasWork() && stream.acceptsBulkWrites(nowNanos)) {
+                stream.onBulkWrite(nowNanos);
+                cleanup.runSlice();
+            }
+        }
+        noteCommits();
+    }
+
+    long nanosUntilNextRun(long nowNanos) {
+        if (isIdle()) {
+            return Long.MAX_VALUE;
+        }
+        boolean hasBulkWork = !inbox.isEmpty() || cleanup.hasWork();
+        boolean isDue = inbox.hasMessage() || (hasBulkWork && stream.acceptsBulkWrites(nowNanos));
+        return isDue && stream.mayAppend() ? 0 : ShardStream.SLOW_STEP_NANOS;
+    }
+
+    private void advance(SlotExport export, long nowNanos) {
+        boolean wasDelaying = export.delaysWrites();
+        long sentBefore = export.sentBytes();
+        export.send(nowNanos);
+        log.onSent(export.sentBytes() - sentBefore);
+        machine.copied(export.sentKeys(), export.sentBytes());
+        if (export.isCaughtUp()) {
+            apply(machine.caughtUp(export.migration(), nowNanos));
+        }
+        if (export.delaysWrites() != wasDelaying) {
+            onChange.run();
+        }
+    }
+
+    /// A record with no migration and nothing to clear has no follow-up, so even a read-only master can report it.
+    private void noteCommits() {
+        while (!uncommitted.isEmpty() && uncommitted.getFirst().endOffset <= stream.committedOffset()) {
+            SlotRecord latest = machine.record();
+            if (!stream.mayAppend()
+                    && (latest.pending().isPresent() || !latest.clearing().isEmpty())) {
+                return;
+            }
+            apply(machine.committed(uncommitted.removeFirst().record, now()));
+            onChange.run();
+        }
+    }
+
+    private void noteFailures() {
+        SlotExport export = outgoing;
+        if (export != null) {
+            export.failure().ifPresent(why -> apply(machine.fail(export.migration(), MigrationFailure.of(why))));
+        }
+        SlotImport copy = incoming;
+        if (copy != null) {
+            copy.failure().ifPresent(cause -> apply(machine.fail(copy.migration(), cause)));
+        }
+    }
+
+    // ---- Executing effects
+
+    private void apply(List<SlotEffect> effects) {
+        for (SlotEffect effect : effects) {
+            switch (effect) {
+                case SlotEffect.Append(SlotRecord record) -> append(record);
+                case SlotEffect.Send(SlotMessage message) -> send(message);
+                case SlotEffect.StartCopy _ -> Objects.requireNonNull(outgoing).onAccepted();
+                case SlotEffect.StopCopy(Migration migration) -> endExport(migration, machine.failure());
+            }
+        }
+        if (!effects.isEmpty()) {
+            onChange.run();
+        }
+    }
+
+    private void append(SlotRecord record) {
+        log.onRecord(parts.dataset().runtimeState().slotRecord().current(), record);
+        stream.append(record);
+        if (uncommitted.size() == MAX_UNCOMMITTED_RECORDS) {
+            uncommitted.removeFirst();
+        }
+        uncommitted.addLast(new Uncommitted(record, stream.offset()));
+        cleanup.retarget(record.garbage());
+        if (incoming != null && !machine.isImporting(incoming.migration())) {
+            incoming.close();
+            incoming = null;
+        }
+    }
+
+    private void send(SlotMessage message) {
+        if (message.kind() == SlotMessage.Kind.END) {
+            SlotExport export = Objects.requireNonNull(outgoing);
+            export.onEndSent();
+            MasterLinks.send(export.link(), message);
+            return;
+        }
+        Optional<ShardLink> link = links.to(message.recipient());
+        link.ifPresent(open -> MasterLinks.send(open, message));
+        if (message.kind() == SlotMessage.Kind.BEGIN) {
+            beginExport(message, link);
+        } else if (message.kind() == SlotMessage.Kind.REFUSE) {
+            log.onFailure(message.migration(), message.failure());
+        }
+    }
+
+    private void beginExport(SlotMessage begin, Optional<ShardLink> link) {
+        log.onBegin(begin);
+        if (link.isPresent()) {
+            outgoing = new SlotExport(parts, begin, link.get());
+        } else {
+            apply(machine.fail(begin.migration(), MigrationFailure.of("the routing map lacks the target's master")));
+        }
+    }
+
+    private void endExport(Migration migration, Optional<MigrationFailure> failure) {
+        failure.ifPresent(cause -> log.onExportFailed(migration, cause));
+        if (outgoing != null) {
+            if (failure.isEmpty()) {
+                log.onGiven(outgoing);
+            }
+            outgoing.close();
+            outgoing = null;
+        }
+    }
+
+    /// Ends the epoch without writing a record. The next master acts on the last one.
+    void close() {
+        if (outgoing != null) {
+            endExport(outgoing.migration(), Optional.of(MigrationFailure.of("the source has a new master")));
+        }
+        if (incoming != null) {
+            incoming.close();
+        }
+        inbox.refuseAll();
+        links.closeAll();
+    }
+
+    private long now() {
+        return parts.env().clock().nanos();
+    }
+}

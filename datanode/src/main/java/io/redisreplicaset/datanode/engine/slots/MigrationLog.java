@@ -1,0 +1,93 @@
+package io.redisreplicaset.datanode.engine.slots;
+
+import io.redisreplicaset.datanode.engine.member.ShardControl;
+import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.engine.port.Environment;
+import io.redisreplicaset.datanode.engine.port.NodeLog;
+import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.MigrationFailure;
+import io.redisreplicaset.datanode.slots.SlotMessage;
+import io.redisreplicaset.datanode.slots.SlotRecord;
+import java.util.concurrent.TimeUnit;
+
+/// Logs the steps of rounds and slot migrations, and counts them for INFO and the metrics.
+final class MigrationLog {
+    private final NodeLog log;
+    private final Clock clock;
+    private long completed;
+    private long failed;
+    private long sentBytes;
+    private long beganNanos;
+    private boolean isHolding;
+    private long holdBeganNanos;
+    private long holdNanos;
+    private long lastHoldNanos;
+
+    MigrationLog(Environment env) {
+        this.log = env.log();
+        this.clock = env.clock();
+    }
+
+    void onRecord(SlotRecord before, SlotRecord after) {
+        if (after.isFrozen()) {
+            log.notice("The operator is confirming the owners of all slots, in term " + after.term());
+        } else if (!after.served().equals(before.served()) || before.isFrozen()) {
+            log.notice("Shard " + after.shard() + " serves " + after.served().size() + " slots: " + after.served());
+        } else if (after.pending().isEmpty()) {
+            before.pending()
+                    .ifPresent(ended -> log.notice(nameOf(ended.migration())
+                            + (ended.stage() == SlotRecord.Stage.GIVEN ? " is complete" : " ended: dropping the copy")));
+        }
+    }
+
+    void onBegin(SlotMessage begin) {
+        beganNanos = clock.nanos();
+        log.notice(nameOf(begin.migration()) + " begins: about " + begin.neededBytes() + " bytes in slots "
+                + begin.migration().slots());
+    }
+
+    void onSent(long bytes) {
+        sentBytes += bytes;
+    }
+
+    void onGiven(SlotExport export) {
+        completed++;
+        log.notice(nameOf(export.migration()) + " copied " + export.sentKeys() + " keys (" + export.sentBytes()
+                + " bytes) in " + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - beganNanos) + " ms");
+    }
+
+    void onExportFailed(Migration migration, MigrationFailure cause) {
+        failed++;
+        onFailure(migration, cause);
+    }
+
+    void onFailure(Migration migration, MigrationFailure cause) {
+        String sizes = cause.neededBytes() == 0
+                ? ""
+                : " (" + cause.neededBytes() + " bytes needed, " + cause.freeBytes() + " free)";
+        log.warning(nameOf(migration) + " failed: " + cause.reason() + sizes + ". The source keeps the slots");
+    }
+
+    /// Records whether writes to some slots are waiting.
+    void holding(boolean isNowHolding) {
+        if (isNowHolding && !isHolding) {
+            holdBeganNanos = clock.nanos();
+        } else if (isHolding && !isNowHolding) {
+            lastHoldNanos = clock.nanos() - holdBeganNanos;
+            holdNanos += lastHoldNanos;
+        }
+        isHolding = isNowHolding;
+    }
+
+    long lastHoldNanos() {
+        return lastHoldNanos;
+    }
+
+    ShardControl.Stats stats(int servedSlots, int migratingSlots) {
+        return new ShardControl.Stats(servedSlots, migratingSlots, completed, failed, sentBytes, holdNanos);
+    }
+
+    private static String nameOf(Migration migration) {
+        return "Slot migration " + migration.id() + " from shard " + migration.source() + " to " + migration.target();
+    }
+}

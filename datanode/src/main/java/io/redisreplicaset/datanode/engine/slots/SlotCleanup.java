@@ -1,0 +1,82 @@
+package io.redisreplicaset.datanode.engine.slots;
+
+import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.slots.SlotSet;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Deletes the keys of slots that the shard no longer needs, in time slices. Replicas receive UNLINK commands.
+final class SlotCleanup {
+    private static final byte[] UNLINK = Ascii.bytes("UNLINK");
+    private static final long SLICE_NANOS = 1_000_000;
+    private static final int BATCH_KEYS = 32;
+    private static final int MAX_BATCH_SCAN_STEPS = 64;
+
+    private final ShardParts parts;
+    private final Keyspace keyspace;
+    private SlotSet slots = SlotSet.EMPTY;
+    private boolean hasWork;
+    private int database;
+    private long cursor;
+    private long deletedKeys;
+
+    SlotCleanup(ShardParts parts) {
+        this.parts = parts;
+        this.keyspace = parts.dataset().keyspace();
+    }
+
+    /// Replaces the slots to delete. The scan wraps around, so it need not start over.
+    void retarget(SlotSet garbage) {
+        slots = garbage;
+        hasWork = keyspace.keysIn(slots) > 0;
+    }
+
+    boolean hasWork() {
+        return hasWork;
+    }
+
+    void runSlice() {
+        long deadline = parts.env().clock().nanos() + SLICE_NANOS;
+        do {
+            deleteBatch(keyspace.database(database));
+        } while (cursor != 0 && parts.env().clock().nanos() - deadline < 0);
+        if (cursor == 0) {
+            database = (database + 1) % keyspace.databaseCount();
+        }
+        hasWork = keyspace.keysIn(slots) > 0;
+        if (!hasWork) {
+            parts.env().log().notice("Deleted " + deletedKeys + " keys of slots that this shard does not serve");
+            deletedKeys = 0;
+        }
+    }
+
+    private void deleteBatch(Database from) {
+        List<byte[]> names = new ArrayList<>();
+        int steps = 0;
+        do {
+            cursor = from.scan(cursor, key -> {
+                if (slots.contains(key.hashSlot())) {
+                    names.add(key.bytes());
+                }
+            });
+        } while (cursor != 0 && names.size() < BATCH_KEYS && ++steps < MAX_BATCH_SCAN_STEPS);
+        if (names.isEmpty()) {
+            return;
+        }
+        for (byte[] name : names) {
+            StoredKey key = from.find(name);
+            if (key != null) {
+                from.remove(key);
+                deletedKeys++;
+                parts.stats().dirty++;
+            }
+            keyspace.endCommand();
+        }
+        names.addFirst(UNLINK);
+        parts.writePath().propagation().gather(from.index(), names.toArray(byte[][]::new));
+        parts.writePath().propagation().commit(true);
+    }
+}

@@ -1,0 +1,173 @@
+package io.redisreplicaset.datanode.engine.slots;
+
+import io.redisreplicaset.datanode.command.Rewrite;
+import io.redisreplicaset.datanode.engine.propagation.WriteObserver;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.SlotMessage;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Optional;
+
+/// The source's data transfer in one migration: a snapshot of the slots, then the writes since that snapshot.
+final class SlotExport implements WriteObserver {
+    /// The target applies one chunk per event-loop iteration.
+    static final int CHUNK_BYTES = 64 * 1024;
+
+    /// The limit on data that is sent but not yet applied.
+    static final int WINDOW_BYTES = 512 * 1024;
+
+    /// Writes are held for the handover once the target has no more than this left to apply.
+    static final int CAUGHT_UP_BYTES = 128 * 1024;
+
+    private static final long MAX_BACKLOG_BYTES = 1L << 30;
+    private static final int RESERVATION_BYTES = 128 * 1024;
+    private static final byte[] IMPORT = Ascii.bytes("IMPORT");
+
+    private enum Stage {
+        AWAITING_TARGET,
+        AWAITING_SNAPSHOT,
+        SENDING,
+        ENDED
+    }
+
+    private final ShardParts parts;
+    private final Migration migration;
+    private final ShardLink link;
+    private final WriteFilter filter;
+    private final SlotScan scan;
+    private final ChangeQueue changes = new ChangeQueue();
+    private final long limitBytes;
+    private final ChangeThrottle throttle;
+    private Stage stage = Stage.AWAITING_TARGET;
+    private Optional<String> failure = Optional.empty();
+    private long sentBytes;
+    private long reservedBytes;
+    private boolean delaysWrites;
+
+    SlotExport(ShardParts parts, SlotMessage begin, ShardLink link) {
+        this.parts = parts;
+        this.migration = begin.migration();
+        this.link = link;
+        this.filter = new WriteFilter(parts.commands(), migration.slots());
+        this.scan = new SlotScan(parts, migration.slots(), this::fail);
+        this.limitBytes = Math.min(
+                MAX_BACKLOG_BYTES, parts.memoryLimits().use().bufferLimits().replyBytes());
+        this.throttle = new ChangeThrottle(limitBytes, begin.neededBytes());
+    }
+
+    Migration migration() {
+        return migration;
+    }
+
+    ShardLink link() {
+        return link;
+    }
+
+    long sentKeys() {
+        return scan.keys();
+    }
+
+    long sentBytes() {
+        return sentBytes;
+    }
+
+    boolean delaysWrites() {
+        return delaysWrites;
+    }
+
+    /// Why the target's copy cannot be completed, or is no longer exact.
+    Optional<String> failure() {
+        return failure.or(() -> link.failure().map(why -> "the link to the target failed: " + why));
+    }
+
+    void onAccepted() {
+        stage = Stage.AWAITING_SNAPSHOT;
+    }
+
+    void onEndSent() {
+        stage = Stage.ENDED;
+        delaysWrites = false;
+    }
+
+    /// Sends as much as the window allows. Call it between two commands.
+    void send(long nowNanos) {
+        if (stage == Stage.AWAITING_SNAPSHOT && parts.snapshots().mayBegin(nowNanos)) {
+            stage = Stage.SENDING;
+            scan.start();
+            parts.writePath().propagation().observeWith(this);
+        }
+        if (stage != Stage.SENDING) {
+            return;
+        }
+        while (link.unansweredBytes() < WINDOW_BYTES && link.failure().isEmpty()) {
+            byte[] chunk = scan.isDrained() ? changes.poll() : scan.poll();
+            if (chunk == null) {
+                break;
+            }
+            link.send(MasterLinks.REPLICASET, IMPORT, Ascii.bytes(migration.id().toString()), chunk);
+            sentBytes += chunk.length;
+        }
+        reservedBytes = Math.min(reservedBytes, changes.bytes() + RESERVATION_BYTES);
+        delaysWrites =
+                throttle.update(!scan.isDrained(), sentBytes, changes.bytes() + link.unansweredBytes(), nowNanos);
+    }
+
+    boolean isCaughtUp() {
+        return stage == Stage.SENDING
+                && failure().isEmpty()
+                && scan.isDrained()
+                && changes.bytes() == 0
+                && link.unansweredBytes() <= CAUGHT_UP_BYTES;
+    }
+
+    @Override
+    public void onWrite(int database, Request command) {
+        if (admits(filter.scopeOf(command))) {
+            changes.inDatabase(database).add(command);
+        }
+    }
+
+    @Override
+    public void onWrite(int database, Rewrite command) {
+        if (admits(filter.scopeOf(command))) {
+            changes.inDatabase(database).add(command);
+        }
+    }
+
+    /// Returns whether to queue a write. If the target needs the write but cannot get it, the migration fails.
+    private boolean admits(WriteFilter.Scope scope) {
+        // A script that misses the handover only costs its client a -NOSCRIPT.
+        boolean isLateScript = scope == WriteFilter.Scope.SCRIPTS && stage == Stage.ENDED;
+        if (scope == WriteFilter.Scope.UNRELATED || isLateScript || failure.isPresent()) {
+            return false;
+        }
+        if (scope == WriteFilter.Scope.MIXED) {
+            fail("a flush or a cross-slot command ran on the source");
+        } else if (stage == Stage.ENDED) {
+            fail("the source's keys or functions changed during the handover");
+        } else if (changes.bytes() > limitBytes || !reserveHeap()) {
+            fail("writes to the slots outpaced the copy, and the source has no memory for more than "
+                    + changes.bytes() + " bytes of them");
+        }
+        return failure.isEmpty();
+    }
+
+    private boolean reserveHeap() {
+        if (changes.bytes() < reservedBytes) {
+            return true;
+        }
+        reservedBytes = changes.bytes() + RESERVATION_BYTES;
+        return parts.memoryLimits().pressure().reserveHeap(RESERVATION_BYTES);
+    }
+
+    private void fail(String why) {
+        failure = failure.or(() -> Optional.of(why));
+        changes.clear();
+    }
+
+    void close() {
+        parts.writePath().propagation().observeWith(null);
+        scan.cancel();
+        changes.clear();
+    }
+}

@@ -1,0 +1,190 @@
+package io.redisreplicaset.datanode.engine.slots;
+
+import io.redisreplicaset.datanode.buffer.Chunks;
+import io.redisreplicaset.datanode.command.Rewrite;
+import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.NullConnection;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.dispatch.CommandLookup;
+import io.redisreplicaset.datanode.engine.limits.MemoryPressure;
+import io.redisreplicaset.datanode.engine.port.UnappliedCommand;
+import io.redisreplicaset.datanode.engine.propagation.WriteObserver;
+import io.redisreplicaset.datanode.replication.replica.StreamReader;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.slots.Migration;
+import io.redisreplicaset.datanode.slots.MigrationFailure;
+import java.util.Optional;
+
+/// The target's data transfer in one migration. It runs the source's commands as a replica would, so nothing expires
+/// meanwhile, and propagates them as its own writes.
+final class SlotImport implements WriteObserver {
+    private final ShardParts parts;
+    private final Engine engine;
+    private final Migration migration;
+    private final Client sender;
+    private final boolean takesCode;
+    private final KeyspaceSizes sizes;
+    private final long initialFreeBytes;
+    private final WriteFilter filter;
+    private final Client client;
+    private final StreamReader reader;
+    private final RespWriter discarded = new RespWriter();
+    private Optional<MigrationFailure> failure = Optional.empty();
+
+    /// @param sender the connection on which `BEGIN` arrived
+    /// @param takesCode whether to take the source's functions and scripts. A shard with slots has its own
+    SlotImport(ShardParts parts, Migration migration, Client sender, boolean takesCode) {
+        this.parts = parts;
+        this.engine = parts.engine().get();
+        this.migration = migration;
+        this.sender = sender;
+        this.takesCode = takesCode;
+        this.sizes = new KeyspaceSizes(parts);
+        this.initialFreeBytes = Math.max(0, sizes.freeBytes());
+        this.filter = new WriteFilter(parts.commands(), migration.slots());
+        this.client = new Client(
+                0, new NullConnection("slot-import"), parts.env().clock().unixMillis());
+        MemoryPressure pressure = parts.memoryLimits().pressure();
+        this.reader = new StreamReader(pressure::allocateForClient, pressure::clearHeapForStream);
+        client.markSlotImport();
+    }
+
+    Migration migration() {
+        return migration;
+    }
+
+    Optional<MigrationFailure> failure() {
+        return failure;
+    }
+
+    /// Applies a chunk, unless it is left over from an earlier migration.
+    ///
+    /// @return false if the chunk must be offered again, because eviction has yet to free memory for it
+    boolean offer(Client from, String migrationId, byte[] chunk) {
+        if (!from.equals(sender) || !migrationId.equals(migration.id().toString())) {
+            return true;
+        }
+        if (parts.memoryLimits().use().isOverLimit()) {
+            checkMemory();
+            return failure.isPresent();
+        }
+        engine.beginUpstreamBurst();
+        try {
+            reader.take(chunk, 0, chunk.length, new CommandApplier());
+        } catch (RespProtocolException invalid) {
+            fail("the target received invalid data: " + invalid.getMessage());
+        }
+        checkMemory();
+        return true;
+    }
+
+    private void checkMemory() {
+        if (!engine.evictIfNeeded() || sizes.freeBytes() < 0) {
+            failForMemory();
+        }
+    }
+
+    /// The source's estimate was too low, so the needed size is only a lower bound.
+    private void failForMemory() {
+        long neededBytes = initialFreeBytes + Math.max(1, -sizes.freeBytes());
+        failure = Optional.of(MigrationFailure.tooLarge(neededBytes, initialFreeBytes));
+    }
+
+    /// Fails the import unless an `END` from this connection proves that the copy is complete.
+    void verifyEnd(Client from) {
+        if (!from.equals(sender) || reader.pendingBytes() > 0) {
+            fail("the target did not receive all of the data");
+        }
+    }
+
+    void onDisconnected(Client gone) {
+        if (gone.equals(sender)) {
+            fail("the link from the source was closed");
+        }
+    }
+
+    @Override
+    public void onWrite(int database, Request command) {
+        onLocalWrite(filter.scopeOf(command));
+    }
+
+    @Override
+    public void onWrite(int database, Rewrite command) {
+        onLocalWrite(filter.scopeOf(command));
+    }
+
+    private void onLocalWrite(WriteFilter.Scope scope) {
+        if (scope == WriteFilter.Scope.MIXED || scope == WriteFilter.Scope.MIGRATING) {
+            fail("a flush or another command on the target changed the copied keys");
+        }
+    }
+
+    private void fail(String why) {
+        failure = failure.or(() -> Optional.of(MigrationFailure.of(why)));
+    }
+
+    void close() {
+        parts.writePath().propagation().observeWith(null);
+        reader.reset();
+    }
+
+    private void apply(Request request) {
+        switch (request.is(0, "select") ? WriteFilter.Scope.MIGRATING : filter.scopeOf(request)) {
+            case MIGRATING -> execute(request).ifPresent(this::onUnapplied);
+            case FUNCTIONS, SCRIPTS -> {
+                if (takesCode) {
+                    execute(request).filter(failed -> !isRepeatedChange(failed)).ifPresent(this::onUnapplied);
+                }
+            }
+            case UNRELATED, MIXED ->
+                fail("the target received '" + CommandLookup.nameIn(request) + "', which is not for the slots");
+        }
+    }
+
+    /// A client that manages functions on all masters may have reached this one before the source.
+    private static boolean isRepeatedChange(UnappliedCommand failed) {
+        return failed.error().endsWith("already exists") || failed.name().equals("function|delete");
+    }
+
+    private Optional<UnappliedCommand> execute(Request request) {
+        discarded.clear();
+        return Optional.ofNullable(engine.runFromUpstream(client, request, discarded));
+    }
+
+    private void onUnapplied(UnappliedCommand failed) {
+        if (failed.lackedMemory()) {
+            failForMemory();
+        } else {
+            fail("the target could not apply '" + failed.name() + "': " + failed.errorWithoutArguments());
+        }
+    }
+
+    private final class CommandApplier implements StreamReader.Applier {
+        @Override
+        public int prefetchRequests(byte[] buffer, int from, int to) {
+            return engine.prefetch(client, buffer, from, to);
+        }
+
+        @Override
+        public StreamReader.After run(Request request) {
+            if (request.isTruncated()) {
+                failForMemory();
+            } else if (request.count() > 0) {
+                apply(request);
+            }
+            return failure.isEmpty() ? StreamReader.After.COMPLETE : StreamReader.After.STOP;
+        }
+
+        @Override
+        public boolean applied(byte[] bytes, int offset, int length) {
+            return true;
+        }
+
+        @Override
+        public boolean applied(Chunks bytes) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,25 @@
+/// Executes the sharding protocol on a data node. The `slots` package makes the decisions.
+///
+/// ```
+///   source's master                                            target's master
+///   snapshot -> SlotScan ----.
+///                             +-> SlotExport -- ShardLink --> LinkInbox -> SlotImport -> keyspace, replicas, AOF
+///   writes ---> ChangeQueue -'
+/// ```
+///
+/// | file | responsibility |
+/// |---|---|
+/// | [ShardMember], [ShardParts] | the entry point: role changes, commands and INFO; its dependencies |
+/// | `MasterSession` | runs the state machine of one epoch |
+/// | `ShardStream` | appends slot records, and paces bulk writes by the replicas |
+/// | [ShardLink], `MasterLinks`, `LinkInbox` | a link to another shard; the outgoing links; incoming requests |
+/// | `SlotExport`, `SlotImport` | the data transfer on the source; on the target |
+/// | `SlotScan`, `SlotKeyWriter` | the snapshot job; its output format |
+/// | `WriteFilter`, `ChangeQueue`, `ChangeThrottle` | select, buffer and slow the writes to migrating slots |
+/// | `SlotCleanup` | deletes the keys of slots that the shard does not serve |
+/// | `KeyspaceSizes` | whether slots fit their target |
+/// | `MigrationLog` | log lines and counters |
+@NullMarked
+package io.redisreplicaset.datanode.engine.slots;
+
+import org.jspecify.annotations.NullMarked;
