@@ -3,3 +3,4 @@ kind: Kustomization
 resources:
   - redisreplicasets.redisreplicaset.io.yaml
   - redisreplicasetbackups.redisreplicaset.io.yaml
+  - redisshardedsets.redisreplicaset.io.yaml

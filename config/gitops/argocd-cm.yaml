@@ -1,4 +1,4 @@
-# Argo CD's health check for RedisReplicaSet, as a patch of its ConfigMap:
+# Argo CD's health check for RedisReplicaSet and RedisShardedSet, as a patch of its ConfigMap:
 #
 #   kubectl -n argocd patch configmap argocd-cm --patch-file config/gitops/argocd-cm.yaml
 apiVersion: v1
@@ -6,7 +6,7 @@ kind: ConfigMap
 metadata:
   name: argocd-cm
 data:
-  resource.customizations.health.redisreplicaset.io_RedisReplicaSet: |
+  resource.customizations.health.redisreplicaset.io_RedisReplicaSet: &check |
     local status = obj.status or {}
     if status.observedGeneration ~= obj.metadata.generation then
       return {status = "Progressing", message = "Waiting for the operator to read the spec"}
@@ -32,3 +32,4 @@ data:
       return {status = "Healthy", message = status.phaseReason}
     end
     return {status = "Progressing", message = status.phaseReason}
+  resource.customizations.health.redisreplicaset.io_RedisShardedSet: *check

@@ -11,6 +11,9 @@ rules:
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets, redisreplicasets/status, redisreplicasetbackups, redisreplicasetbackups/status]
     verbs: [get, list, watch]
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets, redisshardedsets/status]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -22,4 +25,7 @@ metadata:
 rules:
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets, redisreplicasets/scale, redisreplicasetbackups]
+    verbs: [create, delete, deletecollection, get, patch, update]
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets, redisshardedsets/scale]
     verbs: [create, delete, deletecollection, get, patch, update]

@@ -8,13 +8,20 @@ metadata:
 rules:
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets]
-    verbs: [get, list, patch, watch]
+    verbs: [create, delete, get, list, patch, watch]
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets/status]
     verbs: [get, patch, update]
   # To own an object and block its owner's deletion, where a cluster asks for that.
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets/finalizers]
+    verbs: [update]
+  # The shards of a RedisShardedSet are RedisReplicaSets, which the operator creates and deletes.
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets]
+    verbs: [get, list, patch, watch]
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets/finalizers, redisshardedsets/status]
     verbs: [update]
   - apiGroups: [""]
     resources: [persistentvolumeclaims, pods, services]

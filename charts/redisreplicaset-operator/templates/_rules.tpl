@@ -7,13 +7,20 @@ It deletes pods, PVCs, and disabled Services, PodDisruptionBudgets and NetworkPo
 {{- define "rrs.rules" -}}
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasets]
-  verbs: [get, list, patch, watch]
+  verbs: [create, delete, get, list, patch, watch]
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasets/status]
   verbs: [get, patch, update]
 # Some clusters require this for owner references with blockOwnerDeletion.
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasets/finalizers]
+  verbs: [update]
+# The shards of a RedisShardedSet are RedisReplicaSets, which the operator creates and deletes.
+- apiGroups: [redisreplicaset.io]
+  resources: [redisshardedsets]
+  verbs: [get, list, patch, watch]
+- apiGroups: [redisreplicaset.io]
+  resources: [redisshardedsets/finalizers, redisshardedsets/status]
   verbs: [update]
 - apiGroups: [""]
   resources: [persistentvolumeclaims, pods, services]

@@ -102,6 +102,9 @@ rules:
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets, redisreplicasets/status, redisreplicasetbackups, redisreplicasetbackups/status]
     verbs: [get, list, watch]
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets, redisshardedsets/status]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -114,5 +117,8 @@ metadata:
 rules:
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasets, redisreplicasets/scale, redisreplicasetbackups]
+    verbs: [create, delete, deletecollection, get, patch, update]
+  - apiGroups: [redisreplicaset.io]
+    resources: [redisshardedsets, redisshardedsets/scale]
     verbs: [create, delete, deletecollection, get, patch, update]
 {{- end }}

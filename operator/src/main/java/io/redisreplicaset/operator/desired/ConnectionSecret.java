@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +11,8 @@ import java.util.TreeMap;
 /// Builds the Secret with an application's connection details. Its keys follow the Service Binding specification
 /// (servicebinding.io).
 public final class ConnectionSecret {
+    private static final String TYPE = "servicebinding.io/redis";
+
     private ConnectionSecret() {}
 
     /// Builds the connection Secret of a replica set.
@@ -21,7 +23,23 @@ public final class ConnectionSecret {
             RedisReplicaSet set, String password, Optional<String> authorities, Optional<ExternalAddress> outside) {
         String name = set.getMetadata().getName();
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
-        String host = Names.masterService(name) + domain;
+        Map<String, String> entries = entries(Names.masterService(name) + domain, password, authorities, outside);
+        entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
+        return NodeSecret.of(Metadata.owned(set, Names.connectionSecret(name), Labels.ofSet(name)), TYPE, entries);
+    }
+
+    /// Builds the connection Secret of a sharded set. Spring Cloud Bindings selects a cluster client by the key
+    /// `cluster.nodes`.
+    public static Secret of(RedisShardedSet set, String password, Optional<String> authorities) {
+        String name = set.getMetadata().getName();
+        String host = Names.entryService(name) + "." + set.getMetadata().getNamespace() + ".svc";
+        Map<String, String> entries = entries(host, password, authorities, Optional.empty());
+        entries.put("cluster.nodes", host + ":" + NodePorts.REDIS);
+        return NodeSecret.of(Metadata.owned(set, Names.connectionSecret(name)), TYPE, entries);
+    }
+
+    private static Map<String, String> entries(
+            String host, String password, Optional<String> authorities, Optional<ExternalAddress> outside) {
         Map<String, String> entries = new TreeMap<>();
         entries.put("type", "redis");
         entries.put("provider", RedisReplicaSet.GROUP);
@@ -38,14 +56,7 @@ public final class ConnectionSecret {
             entries.put("external-port", String.valueOf(address.port()));
             entries.put("external-uri", login + address.authority());
         });
-        entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
-        entries.replaceAll((_, value) -> NodeSecret.base64(value));
-        return new SecretBuilder()
-                .withMetadata(Metadata.owned(set, Names.connectionSecret(name), Labels.ofSet(name))
-                        .build())
-                .withType("servicebinding.io/redis")
-                .withData(entries)
-                .build();
+        return entries;
     }
 
     /// Percent-encoding, RFC 3986 section 2.

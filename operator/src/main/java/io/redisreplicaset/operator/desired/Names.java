@@ -33,6 +33,11 @@ public final class Names {
         return set;
     }
 
+    /// The Service through which cluster clients discover the shards of a sharded set.
+    public static String entryService(String shardedSet) {
+        return shardedSet;
+    }
+
     /// The EndpointSlices of the master's Service, for the primary and the secondary IP family.
     public static List<String> masterSlices(String set) {
         return List.of(set + "-master", set + "-master-secondary");

@@ -1,14 +1,17 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// Builds and reads the Secrets for the two passwords of a replica set. The client password allows data access, but no
@@ -52,6 +55,21 @@ public final class NodeSecret {
                 .withMetadata(Metadata.owned(set, reference.name(), labels).build())
                 .withType("Opaque")
                 .withData(Map.of(reference.key(), base64(password)))
+                .build();
+    }
+
+    /// Builds a Secret that a sharded set owns.
+    public static Secret holding(RedisShardedSet set, String name, Map<String, String> entries) {
+        return of(Metadata.owned(set, name), "Opaque", entries);
+    }
+
+    static Secret of(ObjectMetaBuilder metadata, String type, Map<String, String> entries) {
+        Map<String, String> data = new TreeMap<>(entries);
+        data.replaceAll((_, text) -> base64(text));
+        return new SecretBuilder()
+                .withMetadata(metadata.build())
+                .withType(type)
+                .withData(data)
                 .build();
     }
 

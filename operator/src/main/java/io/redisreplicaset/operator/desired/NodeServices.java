@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redisreplicaset.operator.api.IpFamily;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ServiceTemplate;
 import io.redisreplicaset.operator.api.ServiceType;
 import io.redisreplicaset.operator.api.ServicesSpec;
@@ -46,7 +47,7 @@ public final class NodeServices {
         if (masterServesReads) {
             readers.getSpec().setSelector(Labels.selector(name, NodeRole.MASTER));
         }
-        return withFamilies(set, List.of(master(set), readers, nodes(set), sentinel));
+        return withFamilies(set.getSpec().services(), List.of(master(set), readers, nodes(set), sentinel));
     }
 
     /// Builds the optional Services that the spec enables: `<set>-all`, and the aliases of the master's Service.
@@ -54,7 +55,25 @@ public final class NodeServices {
         ServiceTemplate template = set.getSpec().services().allNodes();
         Stream<Service> allNodes = template == null ? Stream.empty() : Stream.of(allNodes(set, template));
         Stream<Service> aliases = Names.masterAliases(set).stream().map(alias -> alias(set, alias));
-        return withFamilies(set, Stream.concat(allNodes, aliases).toList());
+        return withFamilies(set.getSpec().services(), Stream.concat(allNodes, aliases).toList());
+    }
+
+    /// Builds the entry Service of a sharded set. It routes to the ready masters, any of which has the slot map.
+    public static Service entry(RedisShardedSet set) {
+        String name = set.getMetadata().getName();
+        ServicesSpec spec = set.getSpec().template().services();
+        Service service = new ServiceBuilder()
+                .withMetadata(Metadata.owned(set, Names.entryService(name))
+                        .addToAnnotations(spec.annotations())
+                        .build())
+                .withNewSpec()
+                .withType(ServiceType.CLUSTER_IP.word())
+                .addToSelector(Labels.SHARDED_SET, name)
+                .addToSelector(Labels.ROLE, NodeRole.MASTER.word())
+                .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS, NodePorts.MASTER_NAME))
+                .endSpec()
+                .build();
+        return withFamilies(spec, List.of(service)).getFirst();
     }
 
     /// Whether the read-only Service routes to the master. It does if the master is the only node, and after a
@@ -75,8 +94,7 @@ public final class NodeServices {
                 && Readiness.isPodReady(pod);
     }
 
-    private static List<Service> withFamilies(RedisReplicaSet set, List<Service> services) {
-        ServicesSpec spec = set.getSpec().services();
+    private static List<Service> withFamilies(ServicesSpec spec, List<Service> services) {
         for (Service service : services) {
             service.getSpec()
                     .setIpFamilies(

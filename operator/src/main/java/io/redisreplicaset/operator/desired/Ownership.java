@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,13 +17,14 @@ public final class Ownership {
     /// delete --cascade=orphan`.
     ///
     /// False if it is still owned by a deleted replica set, because Kubernetes is about to garbage-collect it.
-    public static boolean isOrphan(RedisReplicaSet set, HasMetadata object) {
+    public static boolean isOrphan(HasMetadata set, HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
+        String nameLabel = set instanceof RedisShardedSet ? Labels.SHARDED_SET : Labels.SET;
         return labels != null
                 && Labels.OPERATOR.equals(labels.get(Labels.MANAGED_BY))
-                && set.getMetadata().getName().equals(labels.get(Labels.SET))
+                && set.getMetadata().getName().equals(labels.get(nameLabel))
                 && !object.hasOwnerReferenceFor(set)
-                && controllers(object).findAny().isEmpty();
+                && !hasController(object);
     }
 
     /// Whether the object belongs to a deleted replica set: its owner has the same name as this one, but a
@@ -35,9 +37,13 @@ public final class Ownership {
     }
 
     /// Returns the object's owner references, with the replica set added as its controller.
-    public static List<OwnerReference> afterAdoption(RedisReplicaSet set, HasMetadata orphan) {
+    public static List<OwnerReference> afterAdoption(HasMetadata set, HasMetadata orphan) {
         return Stream.concat(orphan.getMetadata().getOwnerReferences().stream(), Stream.of(Metadata.owner(set)))
                 .toList();
+    }
+
+    public static boolean hasController(HasMetadata object) {
+        return controllers(object).findAny().isPresent();
     }
 
     private static Stream<OwnerReference> controllers(HasMetadata object) {

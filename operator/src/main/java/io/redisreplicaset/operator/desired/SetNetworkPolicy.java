@@ -33,6 +33,10 @@ public final class SetNetworkPolicy {
         List<NetworkPolicyPeer> peers = new ArrayList<>();
         peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Labels.selector(name)));
         peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Map.of(BackupJobs.SET_LABEL, name)));
+        if (set.getSpec().shard() != null) {
+            // The masters of a sharded set connect to each other to migrate slots and to broadcast messages.
+            peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Labels.ofShard(set)));
+        }
         peers.add(pods(operatorNamespace, OPERATOR));
         peers.addAll(clients(set));
         return new NetworkPolicyBuilder()

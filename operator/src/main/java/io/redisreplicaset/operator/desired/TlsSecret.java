@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.TlsSpec;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +25,9 @@ public final class TlsSecret {
     /// Secret immediately, instead of within a minute or two.
     public static final String VERSION_ANNOTATION = RedisReplicaSet.GROUP + "/tls-files";
 
+    /// Marks a certificate name as an IP address, as in OpenSSL's configuration.
+    public static final String IP_PREFIX = "IP:";
+
     private static final String CLUSTER_DOMAIN = ".cluster.local";
 
     private TlsSecret() {}
@@ -33,15 +36,8 @@ public final class TlsSecret {
     ///
     /// @param files maps each file name, such as `tls.crt`, to its contents
     public static Secret holding(RedisReplicaSet set, String name, Map<String, String> files) {
-        Map<String, String> entries = new TreeMap<>(files);
-        entries.replaceAll((_, text) -> NodeSecret.base64(text));
-        return new SecretBuilder()
-                .withMetadata(
-                        Metadata.owned(set, name, Labels.ofSet(set.getMetadata().getName()))
-                                .build())
-                .withType("Opaque")
-                .withData(entries)
-                .build();
+        Map<String, String> labels = Labels.ofSet(set.getMetadata().getName());
+        return NodeSecret.of(Metadata.owned(set, name, labels), "Opaque", files);
     }
 
     /// Returns the Secret's data, decoded from base64.
@@ -57,6 +53,7 @@ public final class TlsSecret {
         String namespace = "." + set.getMetadata().getNamespace();
         Stream<String> optional = NodeServices.optional(set).stream()
                 .map(service -> service.getMetadata().getName());
+        Stream<String> entry = Stream.ofNullable(set.getSpec().shard()).map(shard -> Names.entryService(shard.of()));
         Stream<String> own = Stream.concat(
                         Stream.of(
                                 Names.masterService(name),
@@ -64,9 +61,22 @@ public final class TlsSecret {
                                 Names.sentinelService(name),
                                 Names.nodesService(name),
                                 "*." + Names.nodesService(name)),
-                        optional)
+                        Stream.concat(optional, entry))
                 .flatMap(host -> Stream.of(
                         host, host + namespace, host + namespace + ".svc", host + namespace + ".svc" + CLUSTER_DOMAIN));
         return Stream.concat(own, tls.dnsNames().stream()).distinct().toList();
+    }
+
+    /// Returns the IP addresses in a shard's certificate. Cluster clients verify the addresses that they are
+    /// redirected to: the master's Service, and the replicas' pods.
+    public static List<String> ipNames(List<String> serviceIps, List<Pod> pods) {
+        Stream<String> podIps = pods.stream()
+                .flatMap(pod -> Stream.ofNullable(pod.getStatus()))
+                .flatMap(status -> Stream.ofNullable(status.getPodIP()));
+        return Stream.concat(serviceIps.stream(), podIps)
+                .filter(address -> !address.isEmpty())
+                .map(IP_PREFIX::concat)
+                .sorted()
+                .toList();
     }
 }

@@ -374,7 +374,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         watched.secrets().refresh(set);
         obstacles.source("reading Secrets").record(watched.secrets().problems());
         watched.secrets().announce(here.children().outsideAddress(set));
-        watched.runtime().tls().refresh(set);
+        watched.runtime().tls().refresh(set, here.children().masterServiceIps(set));
         RedisReplicaSet stored = watched.runtime().stored();
         apiWrites.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
         apiWrites.pvcs().run(set, () -> watched.runtime().volumes().reconcile(set));

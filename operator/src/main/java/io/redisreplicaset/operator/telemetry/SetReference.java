@@ -3,11 +3,12 @@ package io.redisreplicaset.operator.telemetry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 
 /// Identifies the replica set that an Event, log line or metric refers to.
 ///
 /// @param uid distinguishes the set from a deleted one with the same name
-/// @param kind the resource kind: that of a replica set, or of a backup for backup Events
+/// @param kind the resource kind: that of a replica set, a sharded set or a backup
 public record SetReference(String namespace, String name, String uid, String kind) {
     public SetReference(String namespace, String name, String uid) {
         this(namespace, name, uid, "RedisReplicaSet");
@@ -16,6 +17,11 @@ public record SetReference(String namespace, String name, String uid, String kin
     public static SetReference of(RedisReplicaSetBackup backup) {
         ObjectMeta metadata = backup.getMetadata();
         return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), backup.getKind());
+    }
+
+    public static SetReference of(RedisShardedSet set) {
+        ObjectMeta metadata = set.getMetadata();
+        return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), set.getKind());
     }
 
     public static SetReference of(RedisReplicaSet set) {

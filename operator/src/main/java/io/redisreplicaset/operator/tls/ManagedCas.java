@@ -2,18 +2,14 @@ package io.redisreplicaset.operator.tls;
 
 import java.security.PrivateKey;
 import java.security.SecureRandom;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The CAs that the operator generates for one replica set, and their renewal schedule.
@@ -35,7 +31,6 @@ public final class ManagedCas {
     static final Duration LEAF_RENEWED_BEFORE_END = Duration.ofDays(30);
 
     private static final List<String> SLOTS = List.of("ca", "next");
-    private static final int DNS_NAME = 2;
 
     /// The current CA, followed by its successor if one has been created.
     private final List<CertificateAuthority> authorities;
@@ -91,7 +86,7 @@ public final class ManagedCas {
     public Credentials credentials(
             Optional<Credentials> present,
             String set,
-            List<String> dnsNames,
+            List<String> hosts,
             List<X509Certificate> further,
             Instant now,
             SecureRandom random) {
@@ -99,8 +94,8 @@ public final class ManagedCas {
         return present.filter(
                         kept -> kept.trusting(List.of(signer.certificate())).isValid(now))
                 .filter(kept -> Credentials.end(kept.leaf()).isAfter(now.plus(LEAF_RENEWED_BEFORE_END)))
-                .filter(kept -> dnsNames(kept.leaf()).equals(Set.copyOf(dnsNames)))
-                .orElseGet(() -> signer.issue(set, dnsNames, now, LEAF_LIFE, random))
+                .filter(kept -> AlternativeNames.match(kept.leaf(), hosts))
+                .orElseGet(() -> signer.issue(set, hosts, now, LEAF_LIFE, random))
                 .trusting(Stream.concat(authorities.stream().map(CertificateAuthority::certificate), further.stream())
                         .toList());
     }
@@ -112,17 +107,5 @@ public final class ManagedCas {
         CertificateAuthority newer = authorities.getLast();
         boolean isKnown = !newer.madeAt().plus(TRUSTED_BEFORE_USE).isAfter(now);
         return isKnown || older.end().isBefore(now.plus(LEAF_LIFE)) ? newer : older;
-    }
-
-    private static Set<String> dnsNames(X509Certificate certificate) {
-        try {
-            return Stream.ofNullable(certificate.getSubjectAlternativeNames())
-                    .flatMap(Collection::stream)
-                    .filter(name -> name.getFirst().equals(DNS_NAME))
-                    .map(name -> name.getLast().toString())
-                    .collect(Collectors.toSet());
-        } catch (CertificateParsingException unreadable) {
-            return Set.of();
-        }
     }
 }

@@ -18,6 +18,7 @@
 /// | [Rollover] | the next step of a certificate rotation |
 /// | [TlsReport] | the `TlsReady` condition |
 /// | [Pem] | PEM encoding and parsing |
+/// | `AlternativeNames` | the DNS names and IP addresses in a certificate |
 @NullMarked
 package io.redisreplicaset.operator.tls;
 

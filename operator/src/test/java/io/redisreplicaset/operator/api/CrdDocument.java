@@ -41,6 +41,10 @@ final class CrdDocument {
         return CrdPostProcessor.polishedOfBackups(generate(RedisReplicaSetBackup.class));
     }
 
+    static ObjectNode generateOfShardedSets() {
+        return CrdPostProcessor.polishedOfShardedSets(generate(RedisShardedSet.class));
+    }
+
     private static ObjectNode generate(Class<? extends HasMetadata> kind) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new CRDGenerator()

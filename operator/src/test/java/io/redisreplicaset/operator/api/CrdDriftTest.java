@@ -39,10 +39,20 @@ final class CrdDriftTest {
     }
 
     @Test
+    void the_crd_of_sharded_sets_is_that_of_the_model_in_both_places() {
+        String text = CrdDocument.text(CrdDocument.generateOfShardedSets());
+        for (String path : List.of(CrdDocument.PATH, CrdDocument.CHART_PATH)) {
+            new CommittedFile(path.replace("redisreplicasets.", "redisshardedsets.")).mustBe(text, CrdDriftTest.class);
+        }
+    }
+
+    @Test
     void the_reference_is_that_of_the_model() {
         new CommittedFile("docs/crd-reference.md")
                 .mustBe(
-                        CrdReference.of(crd) + CrdReference.ofBackups(CrdDocument.generateOfBackups()),
+                        CrdReference.of(crd)
+                                + CrdReference.ofShardedSets(CrdDocument.generateOfShardedSets())
+                                + CrdReference.ofBackups(CrdDocument.generateOfBackups()),
                         CrdDriftTest.class);
     }
 

@@ -55,6 +55,40 @@ final class CrdPostProcessor {
         return crd;
     }
 
+    static ObjectNode polishedOfShardedSets(ObjectNode crd) {
+        orderColumns((ArrayNode) crd.at("/spec/versions/0/additionalPrinterColumns"), RedisShardedSet.class);
+        // The generator also finds the template's `replicas`.
+        crd.withObject("/spec/versions/0/subresources/scale").put("specReplicasPath", ".spec.shards");
+        ObjectNode root = (ObjectNode) CrdDocument.schema(crd);
+        root.put("description", "A data set in cluster mode: 16,384 hash slots spread over RedisReplicaSets.");
+        root.putArray("required").add("spec");
+        ObjectNode spec = root.withObject("/properties/spec");
+        schema(spec, RedisShardedSetSpec.class);
+        describe(spec, "The desired state.");
+        ObjectNode template = spec.withObject("/properties/template");
+        anyScalar(template.withObject("/properties/config/additionalProperties"));
+        ArrayNode rules = template.withArrayProperty("x-kubernetes-validations");
+        ownedKeys(rules);
+        TemplateRestriction.ALL.forEach(restriction -> restrict(rules, restriction));
+        ObjectNode status = root.withObject("/properties/status");
+        schema(status, RedisShardedSetStatus.class);
+        describe(status, "The observed state and the slot assignment.");
+        status.putObject("default").put("observedGeneration", 0);
+        return crd;
+    }
+
+    private static void restrict(ArrayNode rules, TemplateRestriction restriction) {
+        String field = "self.?" + restriction.path().replace(".", ".?");
+        String allowed = restriction.allowed();
+        String rule = allowed == null
+                ? "!" + field + ".hasValue()"
+                : "%s.orValue('%s') == '%s'".formatted(field, allowed, allowed);
+        rules.addObject()
+                .put("fieldPath", "." + restriction.path())
+                .put("message", "wanted " + restriction.wanted())
+                .put("rule", rule);
+    }
+
     static ObjectNode polishedOfBackups(ObjectNode crd) {
         orderColumns((ArrayNode) crd.at("/spec/versions/0/additionalPrinterColumns"), RedisReplicaSetBackup.class);
         ObjectNode root = (ObjectNode) CrdDocument.schema(crd);
@@ -107,6 +141,12 @@ final class CrdPostProcessor {
         if (isBorrowed) {
             bound(schema);
         }
+        switch (schema.path("type").asText()) {
+            case "integer" -> schema.put("format", isLong(type) ? "int64" : "int32");
+            case "array" -> schema((ObjectNode) schema.get("items"), argument(type, 0));
+            case "object" -> object(schema, type);
+            default -> scalar(schema, type);
+        }
         if (schema.path("default").isObject()) {
             // The generator writes Java zero values here, which would hide the field defaults. The API server validates
             // this default as written, so it must be complete.
@@ -115,12 +155,6 @@ final class CrdPostProcessor {
                     .filter(property -> property.getValue().has("default"))
                     .forEach(property ->
                             whole.set(property.getKey(), property.getValue().get("default")));
-        }
-        switch (schema.path("type").asText()) {
-            case "integer" -> schema.put("format", isLong(type) ? "int64" : "int32");
-            case "array" -> schema((ObjectNode) schema.get("items"), argument(type, 0));
-            case "object" -> object(schema, type);
-            default -> scalar(schema, type);
         }
     }
 

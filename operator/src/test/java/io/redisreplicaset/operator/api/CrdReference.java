@@ -50,8 +50,23 @@ final class CrdReference {
     static String ofBackups(JsonNode crd) {
         StringBuilder page = new StringBuilder(
                 "\n# RedisReplicaSetBackup reference\n\nShort name `rrsbackup`. See [backup-restore.md](backup-restore.md).\n\n");
+        return section(page, CrdDocument.schema(crd));
+    }
+
+    /// Returns the section on RedisShardedSet, without the fields and rules that its template shares with a set.
+    static String ofShardedSets(JsonNode crd) {
+        StringBuilder page = new StringBuilder(
+                "\n# RedisShardedSet reference\n\nShort name `rrsharded`. See [sharding.md](sharding.md).\n\n");
+        JsonNode schema = CrdDocument.schema(crd).deepCopy();
+        schema.withObject("/properties/spec/properties/template").retain("type", "description");
+        return section(page, schema)
+                + TemplateRestriction.ALL.stream()
+                        .map(rule -> "- `spec.template." + rule.path() + "`: " + rule.wanted() + ".\n")
+                        .collect(Collectors.joining());
+    }
+
+    private static String section(StringBuilder page, JsonNode schema) {
         page.append("| field | type | default | meaning |\n|---|---|---|---|\n");
-        JsonNode schema = CrdDocument.schema(crd);
         for (String part : List.of("spec", "status")) {
             rows(part, schema.at("/properties/" + part), page);
         }

@@ -60,6 +60,7 @@ final class ChartTest {
                 .containsExactlyInAnyOrder(
                         "CustomResourceDefinition/" + CRD,
                         "CustomResourceDefinition/redisreplicasetbackups.redisreplicaset.io",
+                        "CustomResourceDefinition/redisshardedsets.redisreplicaset.io",
                         "ServiceAccount/" + NAME,
                         "ClusterRole/" + NAME,
                         "ClusterRole/" + NAME + "-view",
@@ -122,7 +123,8 @@ final class ChartTest {
                     }
                     if (texts(rule.path("resources")).contains("redisreplicasets")
                             && role.at("/metadata/name").asText().equals(NAME)) {
-                        assertThat(texts(rule.path("verbs"))).containsExactly("get", "list", "patch", "watch");
+                        assertThat(texts(rule.path("verbs")))
+                                .containsExactly("create", "delete", "get", "list", "patch", "watch");
                     }
                 }
             }

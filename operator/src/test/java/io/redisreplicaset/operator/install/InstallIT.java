@@ -80,6 +80,10 @@ final class InstallIT {
                         "watch redisreplicaset.io/redisreplicasets market",
                         "patch redisreplicaset.io/redisreplicasets market",
                         "update redisreplicaset.io/redisreplicasets/status market",
+                        "create redisreplicaset.io/redisreplicasets market",
+                        "delete redisreplicaset.io/redisreplicasets market",
+                        "watch redisreplicaset.io/redisshardedsets market",
+                        "update redisreplicaset.io/redisshardedsets/status market",
                         "create batch/jobs market",
                         "update redisreplicaset.io/redisreplicasetbackups/status market",
                         "patch redisreplicaset.io/redisreplicasetbackups market",
@@ -107,7 +111,7 @@ final class InstallIT {
     Stream<DynamicTest> does_not_let_the_operator() {
         return Stream.of(
                         "update redisreplicaset.io/redisreplicasets market",
-                        "delete redisreplicaset.io/redisreplicasets market",
+                        "delete redisreplicaset.io/redisshardedsets market",
                         "create /pods/exec market",
                         "patch /nodes ",
                         "delete snapshot.storage.k8s.io/volumesnapshots market",
@@ -161,7 +165,7 @@ final class InstallIT {
                 .build();
         for (JsonNode document : manifests.documents()) {
             GenericKubernetesResource object = JSON.convertValue(document, GenericKubernetesResource.class);
-            if (object.getKind().matches("RedisReplicaSet.*|PersistentVolumeClaim")) {
+            if (object.getKind().matches("Redis.*|PersistentVolumeClaim")) {
                 object.getMetadata().setNamespace("market");
             }
             // A CRD that was just created is not served at once.

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.reconcile.kube;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Ownership;
 
 /// Checks, before a write, that a replica set owns the Kubernetes object or may adopt it.
@@ -12,7 +11,7 @@ public final class OwnerChecks {
 
     /// Throws unless the set owns the object, or the object is an orphan with the set's labels. The caller's next
     /// write adopts such an orphan.
-    public static void requireOwnOrOrphan(KubernetesClient client, RedisReplicaSet set, HasMetadata object) {
+    public static void requireOwnOrOrphan(KubernetesClient client, HasMetadata set, HasMetadata object) {
         if (Ownership.isOrphan(set, object)) {
             requireLive(client, set);
         } else {
@@ -35,13 +34,13 @@ public final class OwnerChecks {
     /// Checks with an uncached read that the set still exists. Call before adopting an object: the set may just
     /// have been deleted with `--cascade=orphan`, and the garbage collector would then delete the adopted object.
     ///
-    /// @throws IllegalStateException if the RedisReplicaSet was deleted or being deleted
-    public static void requireLive(KubernetesClient client, RedisReplicaSet cached) {
-        RedisReplicaSet live = client.resource(cached).get();
+    /// @throws IllegalStateException if the set was deleted or being deleted
+    public static void requireLive(KubernetesClient client, HasMetadata cached) {
+        HasMetadata live = client.resource(cached).get();
         if (live == null
                 || live.isMarkedForDeletion()
                 || !live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
-            throw new IllegalStateException("the RedisReplicaSet was deleted");
+            throw new IllegalStateException("the " + cached.getKind() + " was deleted");
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.reconcile.kube;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Objects;
 
 /// Selects the updates that trigger a reconcile: spec changes, annotation changes (commands) and deletion. Status
@@ -9,7 +9,7 @@ import java.util.Objects;
 public final class ReconcilePredicate {
     private ReconcilePredicate() {}
 
-    public static boolean isChange(RedisReplicaSet after, RedisReplicaSet before) {
+    public static boolean isChange(HasMetadata after, HasMetadata before) {
         ObjectMeta now = after.getMetadata();
         ObjectMeta then = before.getMetadata();
         return !Objects.equals(now.getUid(), then.getUid())

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile.secret;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and writes Secrets by name, because the operator has no permission to list or watch them.
 public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
-    public @Nullable Secret read(RedisReplicaSet set, String name) {
+    public @Nullable Secret read(HasMetadata set, String name) {
         // Treat an invalid Secret name as a missing Secret. The client would throw, and a typo in one ACL user's
         // `secretRef` must not fail the reconcile.
         return name.matches("[a-z0-9][a-z0-9.-]*")
@@ -56,13 +57,23 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
 
     /// Reads a Secret that the operator generates, and adopts it if it is an orphan.
     @Nullable
-    Secret readGenerated(RedisReplicaSet set, String name) {
+    Secret readGenerated(HasMetadata set, String name) {
         Secret found = read(set, name);
         return found != null && Ownership.isOrphan(set, found) ? adopt(set, found, found.getData()) : found;
     }
 
+    /// Like [#readGenerated], but throws if the Secret has another owner.
+    @Nullable
+    Secret readOwned(HasMetadata set, String name) {
+        Secret secret = readGenerated(set, name);
+        if (secret != null) {
+            OwnerChecks.refuseForeign(secret, set.getMetadata().getUid());
+        }
+        return secret;
+    }
+
     /// Makes the set the owner of the Secret and replaces its data. Fails if the Secret has changed since it was read.
-    public Secret adopt(RedisReplicaSet set, Secret orphan, Map<String, String> data) {
+    public Secret adopt(HasMetadata set, Secret orphan, Map<String, String> data) {
         OwnerChecks.requireLive(client, set);
         Secret adopted = client.resource(new SecretBuilder(orphan)
                         .editMetadata()
@@ -76,7 +87,7 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
     }
 
     /// Creates or updates a Secret. Fails if it has changed since it was read, or does not belong to the set.
-    Secret write(RedisReplicaSet set, Secret wanted, @Nullable Secret present) {
+    Secret write(HasMetadata set, Secret wanted, @Nullable Secret present) {
         Secret written;
         if (present == null) {
             written = client.resource(wanted).create();

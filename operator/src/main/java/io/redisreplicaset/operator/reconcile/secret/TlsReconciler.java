@@ -90,7 +90,12 @@ public final class TlsReconciler {
     }
 
     /// Rereads the Secrets if due, or if the spec or an annotation has changed. Never fails the reconcile.
-    public void refresh(RedisReplicaSet set) {
+    ///
+    /// @param serviceIps the addresses of the master's Service
+    public void refresh(RedisReplicaSet set, List<String> serviceIps) {
+        if (set.getSpec().shard() != null && secrets.certify(TlsSecret.ipNames(serviceIps, setPods.of(set)))) {
+            expire();
+        }
         Instant now = env.steadyClock().instant();
         if (!isInUse(set) || (rereadAt.isAfter(now) && !ReconcilePredicate.isChange(set, readFor))) {
             return;

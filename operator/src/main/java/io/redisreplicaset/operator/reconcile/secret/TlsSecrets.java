@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.reconcile.secret;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.TlsSpec;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.TlsSecret;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ final class TlsSecrets {
     private Optional<Credentials> deployed = Optional.empty();
     private Optional<Credentials> wanted = Optional.empty();
     private Optional<String> refusal = Optional.empty();
+    private List<String> ipNames = List.of();
 
     private final AtomicReference<@Nullable Identity> identity = new AtomicReference<>();
     private volatile boolean isUsable;
@@ -83,6 +86,13 @@ final class TlsSecrets {
     /// Whether the deployed certificates would work for a new pod with the spec's TLS setup.
     boolean isUsable() {
         return isUsable;
+    }
+
+    /// Sets the IP addresses that a generated certificate must cover, and returns whether they have changed.
+    boolean certify(List<String> latest) {
+        boolean hasChanged = !latest.equals(ipNames);
+        ipNames = latest;
+        return hasChanged;
     }
 
     /// Reads all TLS Secrets and creates missing ones. Any error is stored as the [#refusal].
@@ -155,6 +165,18 @@ final class TlsSecrets {
 
     private Credentials ofOwnAuthority(RedisReplicaSet set, TlsSpec tls, List<X509Certificate> further, Instant now)
             throws InvalidTlsSecretException {
+        List<String> names = Stream.concat(TlsSecret.dnsNames(set, tls).stream(), ipNames.stream())
+                .toList();
+        return authorities(set, now).credentials(deployed, set.getMetadata().getName(), names, further, now, RANDOM);
+    }
+
+    /// Returns the set's CAs, renewed if due. A shard uses those of its sharded set, which [SharedSecrets] renews.
+    private ManagedCas authorities(RedisReplicaSet set, Instant now) throws InvalidTlsSecretException {
+        ShardSpec shard = set.getSpec().shard();
+        if (shard != null) {
+            String shared = Names.authoritySecret(shard.of());
+            return ManagedCas.read(shared, files(set, shared).orElse(Map.of()));
+        }
         String setName = set.getMetadata().getName();
         String name = Names.authoritySecret(setName);
         Secret present = ownWithMetadata(set, name);
@@ -163,7 +185,7 @@ final class TlsSecrets {
         if (!after.files().equals(before.files())) {
             secrets.write(set, TlsSecret.holding(set, name, after.files()), present);
         }
-        return after.credentials(deployed, setName, TlsSecret.dnsNames(set, tls), further, now, RANDOM);
+        return after;
     }
 
     /// Writes the credentials to the data nodes' Secret. Fails if it has changed since it was read.
@@ -190,15 +212,7 @@ final class TlsSecrets {
     /// Reads an operator-generated Secret and applies `spec.inheritedMetadata` to it. If the API server rejects
     /// that update, the error is reported and certificate renewal continues.
     private @Nullable Secret ownWithMetadata(RedisReplicaSet set, String name) {
-        return secrets.inheritMetadata(set, own(set, name), why -> refusal = Optional.of(why));
-    }
-
-    private @Nullable Secret own(RedisReplicaSet set, String name) {
-        Secret secret = secrets.readGenerated(set, name);
-        if (secret != null) {
-            OwnerChecks.refuseForeign(secret, set.getMetadata().getUid());
-        }
-        return secret;
+        return secrets.inheritMetadata(set, secrets.readOwned(set, name), why -> refusal = Optional.of(why));
     }
 
     private Optional<Map<String, String>> files(RedisReplicaSet set, String name) {

@@ -1,8 +1,5 @@
 package io.redisreplicaset.operator.reconcile.service;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -23,38 +20,26 @@ import io.redisreplicaset.operator.desired.SetNetworkPolicy;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.informer.SetEventSources;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
-import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// Reconciles the child objects derived from the spec: Services, ServiceAccount, PodDisruptionBudget and NetworkPolicy.
-///
-/// Uses server-side apply with the operator's field manager, which preserves fields that others add. Writes only if
-/// [ObjectDrift] detects a difference, so an idle set causes no writes. A foreign object with the same name is never
-/// taken over; an orphan with the set's labels is adopted.
 public final class ChildObjects {
-    static final String FIELD_MANAGER = "redisreplicaset-operator";
-
-    /// The annotation that holds a hash of the last applied state.
-    static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
-
-    private static final JsonMapper JSON = new JsonMapper();
-
     private final KubernetesClient client;
     private final SetEventSources sources;
     private final OperatorMetrics metrics;
+    private final ServerSideApply serverSide;
 
     public ChildObjects(KubernetesClient client, SetEventSources sources, OperatorMetrics metrics) {
         this.client = client;
         this.sources = sources;
         this.metrics = metrics;
+        this.serverSide = new ServerSideApply(client, metrics);
     }
 
     /// Creates, updates or deletes the child objects to match the spec.
@@ -62,7 +47,7 @@ public final class ChildObjects {
     /// @return an error message for each object that the API server rejected
     /// @throws IllegalStateException if a required object exists but does not belong to this set
     public List<String> apply(RedisReplicaSet set) {
-        apply(NodeServiceAccount.account(set), sources.accounts, set);
+        serverSide.apply(NodeServiceAccount.account(set), sources.accounts, set);
         List<String> refusals = new ArrayList<>(applyServices(set));
         applyOrDelete(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, set)
                 .ifPresent(refusals::add);
@@ -103,7 +88,7 @@ public final class ChildObjects {
     /// Whether the operator created this Service. Checks an annotation, because a user's Service may have the same
     /// labels and owner reference.
     private static boolean wasApplied(Service service) {
-        return service.getMetadata().getAnnotations().containsKey(APPLIED);
+        return service.getMetadata().getAnnotations().containsKey(ServerSideApply.APPLIED);
     }
 
     /// Like [#applyOrDelete], for an object that the replica set can run without. If its name is already taken,
@@ -122,6 +107,14 @@ public final class ChildObjects {
         return sources.services.get(new ResourceID(name, set.getMetadata().getNamespace()));
     }
 
+    /// Returns the cluster IPs of the master's Service; empty until that exists.
+    public List<String> masterServiceIps(RedisReplicaSet set) {
+        return service(set, Names.masterService(set.getMetadata().getName()))
+                .filter(service -> service.hasOwnerReferenceFor(set))
+                .map(service -> service.getSpec().getClusterIPs())
+                .orElse(List.of());
+    }
+
     public Optional<ExternalAddress> outsideAddress(RedisReplicaSet set) {
         return service(set, Names.externalService(set))
                 .flatMap(service -> ExternalAddress.of(set.getSpec().services(), service));
@@ -133,7 +126,7 @@ public final class ChildObjects {
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
             if (isWanted) {
-                apply(object, cache, set);
+                serverSide.apply(object, cache, set);
             } else if (cache.get(ResourceID.fromResource(object))
                     .filter(present -> present.hasOwnerReferenceFor(set) || Ownership.isOrphan(set, present))
                     .isPresent()) {
@@ -147,53 +140,6 @@ public final class ChildObjects {
             }
             return Optional.of(
                     object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
-        }
-    }
-
-    private <T extends HasMetadata> void apply(
-            T wanted, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
-        String json = client.getKubernetesSerialization().asJson(wanted);
-        String hash = ObjectDrift.hash(json);
-        ResourceID id = ResourceID.fromResource(wanted);
-        Optional<T> cached = cache.get(id);
-        Optional<T> present = cached.isPresent()
-                ? cached
-                : Optional.ofNullable(client.resource(wanted).get());
-        present.ifPresent(object -> OwnerChecks.requireOwnOrOrphan(client, set, object));
-        if (present.isPresent() && isAsApplied(json, hash, present.get())) {
-            return;
-        }
-        Map<String, String> annotations = new LinkedHashMap<>();
-        if (wanted.getMetadata().getAnnotations() != null) {
-            annotations.putAll(wanted.getMetadata().getAnnotations());
-        }
-        annotations.put(APPLIED, hash);
-        wanted.getMetadata().setAnnotations(annotations);
-        T applied = client.resource(wanted)
-                .fieldManager(FIELD_MANAGER)
-                .forceConflicts()
-                .serverSideApply();
-        metrics.wrote(wanted.getKind().toLowerCase(Locale.ROOT));
-        if (cached.isPresent()) {
-            cache.handleRecentResourceUpdate(id, applied, cached.get());
-        } else {
-            cache.handleRecentResourceCreate(id, applied);
-        }
-    }
-
-    private boolean isAsApplied(String wanted, String hash, HasMetadata present) {
-        Map<String, String> annotations = present.getMetadata().getAnnotations();
-        return annotations != null
-                && hash.equals(annotations.get(APPLIED))
-                && ObjectDrift.isSubset(
-                        tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
-    }
-
-    private static JsonNode tree(String json) {
-        try {
-            return JSON.readTree(json);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot parse the JSON that the Kubernetes client produced", e);
         }
     }
 }
