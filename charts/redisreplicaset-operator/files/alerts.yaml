@@ -199,3 +199,27 @@ groups:
         annotations:
           summary: "The {{ $labels.stage }} stage of a failover took more than two seconds."
           runbook_url: RUNBOOK.md#rrsfailoverslow
+
+  - name: redisshardedset
+    rules:
+      - alert: RrsSlotsUnserved
+        expr: rrs_operator_sharded_set_slots_unserved > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has {{ $value }} hash slots that no master serves."
+          runbook_url: RUNBOOK.md#rrsslotsunserved
+      - alert: RrsShardedSetBlocked
+        expr: rrs_operator_sharded_set_blocked == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} cannot reach its spec without help."
+          runbook_url: RUNBOOK.md#rrsshardedsetblocked
+      - alert: RrsReshardingStuck
+        expr: rrs_operator_sharded_set_slots_to_move > 0 and changes(rrs_operator_sharded_set_slots_to_move[30m]) == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has slots to migrate, but no migration finishes."
+          runbook_url: RUNBOOK.md#rrsreshardingstuck

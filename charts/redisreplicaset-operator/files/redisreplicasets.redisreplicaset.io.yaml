@@ -1905,6 +1905,25 @@ spec:
                 - fieldPath: .masterAliases
                   message: "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel"
                   rule: "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && !n.matches('^.*-(ro|all|nodes|sentinel)$'))"
+              shard:
+                description: Set by the operator on the shards of a RedisShardedSet. Cannot be changed.
+                properties:
+                  index:
+                    description: Index of the shard.
+                    format: int32
+                    maximum: 63
+                    minimum: 0
+                    type: integer
+                  of:
+                    description: Name of the RedisShardedSet in this namespace.
+                    maxLength: 46
+                    minLength: 1
+                    pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
+                    type: string
+                required:
+                - index
+                - of
+                type: object
               source:
                 description: "A Redis, a Valkey or another set to replicate from. This set is read-only until the annotation redisreplicaset.io/cutover. Existing data is replaced only after approval."
                 properties:

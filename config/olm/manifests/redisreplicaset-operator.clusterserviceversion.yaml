@@ -52,6 +52,11 @@ spec:
       kind: RedisReplicaSetBackup
       displayName: RedisReplicaSetBackup
       description: One backup of a RedisReplicaSet. Deleting it removes no file.
+    - name: redisshardedsets.redisreplicaset.io
+      version: v1alpha1
+      kind: RedisShardedSet
+      displayName: RedisShardedSet
+      description: "A data set in cluster mode: 16,384 hash slots spread over RedisReplicaSets."
   install:
     strategy: deployment
     spec:
@@ -70,6 +75,8 @@ spec:
           resources:
           - redisreplicasets
           verbs:
+          - create
+          - delete
           - get
           - list
           - patch
@@ -86,6 +93,22 @@ spec:
           - redisreplicaset.io
           resources:
           - redisreplicasets/finalizers
+          verbs:
+          - update
+        - apiGroups:
+          - redisreplicaset.io
+          resources:
+          - redisshardedsets
+          verbs:
+          - get
+          - list
+          - patch
+          - watch
+        - apiGroups:
+          - redisreplicaset.io
+          resources:
+          - redisshardedsets/finalizers
+          - redisshardedsets/status
           verbs:
           - update
         - apiGroups:

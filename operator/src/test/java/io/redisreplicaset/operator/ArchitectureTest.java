@@ -64,6 +64,7 @@ final class ArchitectureTest {
                             "tls",
                             "backup",
                             "placement",
+                            "shardcoordinator",
                             "node",
                             "coordinator")),
             Map.entry(
@@ -98,6 +99,7 @@ final class ArchitectureTest {
                             "reconcile",
                             "page",
                             "plugin",
+                            "shardcoordinator",
                             "transfer",
                             "local")));
 
@@ -118,6 +120,7 @@ final class ArchitectureTest {
                     "backup",
                     "annotation",
                     "recovery",
+                    "sharded",
                     ""));
 
     private static final String[] PURE = {

@@ -78,4 +78,22 @@ public record RedisShardedSetStatus(
                 .filter(RedisReplicaSetStatus::typeIsKnown)
                 .toList();
     }
+
+    /// Returns a copy with another phase and other conditions.
+    public RedisShardedSetStatus withSummary(long generation, Phase next, String reason, List<SetCondition> latest) {
+        return new RedisShardedSetStatus(
+                generation,
+                next,
+                reason,
+                shardCount,
+                readyShards,
+                selector,
+                term,
+                slotState,
+                servedSlots,
+                slotsToMove,
+                shards,
+                migrations,
+                latest);
+    }
 }

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.app;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.failure.PlainReason;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -14,24 +14,27 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Delays startup until listing the replica sets succeeds. Exiting instead would put the pod into CrashLoopBackOff,
+/// Delays a controller until it can list its resources. Exiting instead would put the pod into CrashLoopBackOff,
 /// which outlasts an API server outage by up to five minutes.
 final class ApiServerWait {
-    private static final Duration RETRY = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(ApiServerWait.class);
 
     private final KubernetesClient client;
     private final Set<String> namespaces;
+    private final Class<? extends HasMetadata> kind;
+    private final Duration retry;
     private final CountDownLatch cancelled = new CountDownLatch(1);
     private volatile Optional<String> obstacle = Optional.empty();
 
     /// @param namespaces the namespaces to watch; empty for all
-    ApiServerWait(KubernetesClient client, Set<String> namespaces) {
+    ApiServerWait(KubernetesClient client, Set<String> namespaces, Class<? extends HasMetadata> kind, Duration retry) {
         this.client = client;
         this.namespaces = namespaces;
+        this.kind = kind;
+        this.retry = retry;
     }
 
-    /// Blocks until the RedisReplicaSets can be listed.
+    /// Blocks until the resources can be listed.
     ///
     /// @return false if the wait was cancelled
     boolean await() {
@@ -42,7 +45,7 @@ final class ApiServerWait {
                     found.ifPresent(LOG::warn);
                 }
                 obstacle = found;
-            } while (obstacle.isPresent() && !cancelled.await(RETRY.toMillis(), TimeUnit.MILLISECONDS));
+            } while (obstacle.isPresent() && !cancelled.await(retry.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;
@@ -51,7 +54,7 @@ final class ApiServerWait {
     }
 
     private Optional<String> tryToList() {
-        var sets = client.resources(RedisReplicaSet.class);
+        var sets = client.resources(kind);
         var one = new ListOptionsBuilder().withLimit(1L).build();
         try {
             if (namespaces.isEmpty()) {
@@ -62,9 +65,9 @@ final class ApiServerWait {
             return Optional.empty();
         } catch (KubernetesClientException failed) {
             String awaited = switch (failed.getCode()) {
-                case HttpURLConnection.HTTP_NOT_FOUND -> "the RedisReplicaSet CRD to be installed";
+                case HttpURLConnection.HTTP_NOT_FOUND -> "the " + kind.getSimpleName() + " CRD to be installed";
                 case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
-                    "permission to list RedisReplicaSets";
+                    "permission to list " + kind.getSimpleName() + "s";
                 default -> "the API server";
             };
             return Optional.of("waiting for " + awaited + ": " + PlainReason.of(failed));

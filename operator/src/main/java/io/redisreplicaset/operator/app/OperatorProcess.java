@@ -7,16 +7,20 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.MonotonicClock;
 import io.redisreplicaset.operator.page.DashboardSource;
 import io.redisreplicaset.operator.page.PageServer;
 import io.redisreplicaset.operator.reconcile.SetReconciler;
 import io.redisreplicaset.operator.reconcile.Takeover;
 import io.redisreplicaset.operator.reconcile.backup.BackupReconciler;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.sharded.ShardedSetReconciler;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Map;
@@ -30,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /// Wires up the operator's components, starts them, and shuts them down in order.
 final class OperatorProcess implements AutoCloseable {
+    private static final Duration STARTUP_RETRY = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
 
     private final OperatorSettings settings;
@@ -37,6 +42,8 @@ final class OperatorProcess implements AutoCloseable {
     private final OperatorMetrics metrics;
     private final EventRecorder recorder;
     private final SetReconciler reconciler;
+    private final ShardedSetReconciler shardedSets;
+    private final ShardedController shardedController;
     private final ApiServerWait apiServer;
     private final LeaderElectionConfig leadership;
     private final Operator operator;
@@ -48,7 +55,7 @@ final class OperatorProcess implements AutoCloseable {
     OperatorProcess(OperatorSettings settings, KubernetesClient client, String pod) throws IOException {
         this.settings = settings;
         this.client = client;
-        apiServer = new ApiServerWait(client, settings.namespaces());
+        apiServer = new ApiServerWait(client, settings.namespaces(), RedisReplicaSet.class, STARTUP_RETRY);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         metrics = new OperatorMetrics(registry);
         bindJvm(registry);
@@ -78,6 +85,10 @@ final class OperatorProcess implements AutoCloseable {
         operator.register(
                 new BackupReconciler(client, events, metrics, InstantSource.system(), settings.operatorImage(), leads),
                 controller -> OperatorSdkConfig.configureAny(controller, settings.namespaces()));
+        var env = new OperatorEnvironment(client, events, metrics, new MonotonicClock(), InstantSource.system());
+        shardedSets = new ShardedSetReconciler(env, reconciler::observeShard, leads);
+        reconciler.onViewChanged(shardedSets::viewChanged);
+        shardedController = new ShardedController(client, settings.namespaces(), shardedSets);
         health = new HealthServer(settings.port(), this::whyUnready, registry::scrape);
         if (!settings.leaderElection()) {
             metrics.leads(true);
@@ -99,7 +110,7 @@ final class OperatorProcess implements AutoCloseable {
     String serveDashboard(int port) throws IOException {
         PageServer server = new PageServer(port, new MonotonicClock());
         page = server;
-        server.show(new DashboardSource(reconciler::shown, Optional.empty()));
+        server.show(new DashboardSource(reconciler::shown, shardedSets::shown, Optional.empty()));
         LOG.info("the dashboard is at {}", server.address());
         return server.address();
     }
@@ -116,6 +127,7 @@ final class OperatorProcess implements AutoCloseable {
             return;
         }
         operator.start();
+        shardedController.start();
         LOG.info("started{}", settings.leaderElection() ? " as a standby" : "");
         if (settings.leaderElection()) {
             leadership.start(new Candidacy());
@@ -132,6 +144,7 @@ final class OperatorProcess implements AutoCloseable {
         public void roleChanged(boolean leads) {
             metrics.leads(leads);
             reconciler.roleChanged();
+            shardedSets.roleChanged();
         }
     }
 
@@ -161,6 +174,7 @@ final class OperatorProcess implements AutoCloseable {
         LOG.info("shutting down");
         apiServer.cancel();
         reconciler.drain();
+        shardedController.close();
         operator.stop();
         reconciler.close();
         recorder.close();

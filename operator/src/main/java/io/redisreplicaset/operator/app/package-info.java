@@ -20,6 +20,7 @@
 /// | `SupervisedHttpClient`, `WithoutRetryAfter` | plug the pool into fabric8; avoid a long pause after a 503 |
 /// | `ApiConcurrencyLimiter` | limits concurrent API requests, with capacity reserved for failovers |
 /// | `VersionCommand`, `RrsVersion` | `rrs version`; the version in the jar manifest |
+/// | `ShardedController` | starts the controller for sharded sets once their CRD is installed |
 @NullMarked
 package io.redisreplicaset.operator.app;
 

@@ -23,7 +23,7 @@ public final class ConnectionSecret {
             RedisReplicaSet set, String password, Optional<String> authorities, Optional<ExternalAddress> outside) {
         String name = set.getMetadata().getName();
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
-        Map<String, String> entries = entries(Names.masterService(name) + domain, password, authorities, outside);
+        Map<String, String> entries = entries(Names.masterHost(set), password, authorities, outside);
         entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
         return NodeSecret.of(Metadata.owned(set, Names.connectionSecret(name), Labels.ofSet(name)), TYPE, entries);
     }

@@ -120,4 +120,9 @@ public final class Names {
         return node(name, ordinal) + "." + nodesService(name) + "."
                 + set.getMetadata().getNamespace() + ".svc";
     }
+
+    /// The DNS name of the master's Service.
+    public static String masterHost(RedisReplicaSet set) {
+        return masterService(set.getMetadata().getName()) + "." + set.getMetadata().getNamespace() + ".svc";
+    }
 }

@@ -7,7 +7,10 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
+import io.redisreplicaset.operator.api.TlsSpec;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Builds the RedisReplicaSet of each shard from a sharded set's template.
 public final class ShardSets {
@@ -35,6 +38,14 @@ public final class ShardSets {
         return Objects.requireNonNullElse(
                 parent.getSpec().template().passwordSecret(),
                 new AuthSpec.SecretRef(Names.generatedSecret(generatedFor), NodeSecret.PASSWORD_KEY));
+    }
+
+    /// The host to which clients are redirected for a shard; empty until its Service exists. With the user's own
+    /// certificate it is the Service's DNS name, because that certificate cannot name IPs that are assigned later.
+    public static Optional<String> announcedHost(RedisReplicaSet shard, List<String> serviceIps) {
+        TlsSpec tls = shard.getSpec().tls();
+        boolean isByName = tls != null && tls.secretName() != null;
+        return serviceIps.stream().findFirst().map(ip -> isByName ? Names.masterHost(shard) : ip);
     }
 
     /// Builds a shard's replica set, without UID and generation.

@@ -38,6 +38,7 @@
 /// | [MemorySizing] | the memory limit that a `maxmemory` needs, and the reverse |
 /// | [GracePeriod] | whether the termination grace period allows a final save |
 /// | [ShardSets], [ShardRollout] | the replica set of each shard; which shard gets a changed template next |
+/// | [ShardCreation] | whether a shard may be created over an existing replica set or its PVCs |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.NodePorts;
 import java.util.Comparator;
 import java.util.List;
@@ -36,10 +37,24 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
             throw new PluginException("no answer from the cluster at " + client.getMasterUrl() + " ("
                     + PluginException.messageOf(failed) + "): does `kubectl get pods` work?");
         }
+        if (set == null && sharded().isPresent()) {
+            throw new PluginException(name + " is a RedisShardedSet: name one of the shards that `status` lists");
+        }
         if (set == null) {
             throw new PluginException("there is no RedisReplicaSet " + name + " in the namespace " + namespace);
         }
         return set;
+    }
+
+    /// Returns the sharded set of this name, unless a replica set has the name. Empty after any error, which is
+    /// either a missing permission for sharded sets or one that [#read] reports.
+    Optional<RedisShardedSet> sharded() {
+        try {
+            var sets = client.resources(RedisShardedSet.class).inNamespace(namespace);
+            return Optional.ofNullable(sets.withName(name).get()).filter(_ -> resource().get() == null);
+        } catch (KubernetesClientException _) {
+            return Optional.empty();
+        }
     }
 
     /// Lists the set's Events by UID, which excludes those of a deleted set with the same name.

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.plugin;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,11 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws PluginException {
         try (NamedSet named = choice.open()) {
+            Optional<RedisShardedSet> sharded = named.sharded();
+            if (sharded.isPresent()) {
+                ShardedStatusText.lines(sharded.get()).forEach(spec.commandLine().getOut()::println);
+                return 0;
+            }
             RedisReplicaSet set = named.read();
             StatusText.lines(set, offsets(named, set))
                     .forEach(spec.commandLine().getOut()::println);

@@ -14,6 +14,7 @@
 /// | `CliCommand` | `cli`: connects redis-cli to a data node through a port-forward |
 /// | `BundleCommand`, `Bundle` | `support-bundle`; the zip archive, with a list of the items that failed |
 /// | `PluginException` | an error that the user can fix |
+/// | `ShardedStatusText` | the output of `status` for a sharded set |
 @NullMarked
 package io.redisreplicaset.operator.plugin;
 

@@ -466,6 +466,11 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
+    public void viewChanged() {
+        cluster.viewListener().accept(wanted);
+    }
+
+    @Override
     public void actionsFailed(List<String> failures) {
         obstacles.source("carrying out actions").record(failures);
     }

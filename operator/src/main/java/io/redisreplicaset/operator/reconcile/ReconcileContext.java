@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import java.time.InstantSource;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The dependencies shared by all replica sets of one operator.
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 /// @param wallClock for user-visible times, and for comparing with API server timestamps
 /// @param dataNodeImage the default image for replica sets that specify none
 /// @param coordinator the ID of this operator process, which no other process ever uses
+/// @param viewListener called when the observed state of a set's data nodes may have changed
 record ReconcileContext(
         KubernetesClient client,
         SetPods pods,
@@ -32,7 +34,8 @@ record ReconcileContext(
         InstantSource steadyClock,
         InstantSource wallClock,
         String dataNodeImage,
-        String coordinator) {
+        String coordinator,
+        Consumer<RedisReplicaSet> viewListener) {
     OperatorEnvironment env() {
         return new OperatorEnvironment(client, events, metrics, steadyClock, wallClock);
     }

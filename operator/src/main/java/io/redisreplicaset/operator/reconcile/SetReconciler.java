@@ -18,6 +18,8 @@ import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeImage;
+import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.page.DashboardSet;
 import io.redisreplicaset.operator.reconcile.backup.Backups;
@@ -35,8 +37,10 @@ import io.redisreplicaset.operator.reconcile.service.ChildObjects;
 import io.redisreplicaset.operator.reconcile.service.MasterEndpointSlices;
 import io.redisreplicaset.operator.reconcile.volume.PvcReconciler;
 import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.topology.model.Address;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,6 +51,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reconciles one RedisReplicaSet: rejects an invalid spec, skips a paused set, or drives it to the desired state. A
@@ -91,6 +96,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private final WatchedSets sets = new WatchedSets();
     private final Semaphore creations = new Semaphore(MAX_CONCURRENT_CREATIONS);
     private volatile @Nullable Parts parts;
+    private volatile Consumer<RedisReplicaSet> viewListener = _ -> {};
 
     /// The components that can be created only once the Operator SDK has supplied the event source context.
     private record Parts(
@@ -151,7 +157,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 steadyClock,
                 wallClock,
                 dataNodeImage,
-                coordinator);
+                coordinator,
+                set -> viewListener.accept(set));
         parts = new Parts(
                 cluster,
                 sources,
@@ -450,6 +457,19 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                                 .condition(ConditionReport.paused(true, now, generation))
                                 .build(),
                         Phase.PAUSED);
+    }
+
+    /// Sets the listener that is called when the observed state of a set's data nodes may have changed.
+    public void onViewChanged(Consumer<RedisReplicaSet> listener) {
+        viewListener = listener;
+    }
+
+    /// Returns what this controller knows about a shard. Thread-safe.
+    public RuntimeShard observeShard(int index, RedisReplicaSet set) {
+        Parts here = Objects.requireNonNull(parts, "this controller starts before that of sharded sets");
+        Optional<Address> announced = ShardSets.announcedHost(set, here.children().masterServiceIps(set))
+                .map(host -> new Address(host, NodePorts.REDIS));
+        return new RuntimeShard(index, set, announced, Names.masterHost(set), sets.monitor(set));
     }
 
     /// Returns the managed replica sets for the dashboard. Thread-safe.

@@ -4,10 +4,13 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.page.DashboardSet;
+import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
+import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -31,6 +34,15 @@ final class WatchedSets implements AutoCloseable {
 
     List<DashboardSet> shown() {
         return sets.values().stream().map(WatchedSet::shown).toList();
+    }
+
+    /// Returns the latest view of a set's data nodes; empty while they are not being monitored.
+    Optional<RuntimeShard.Monitor> monitor(RedisReplicaSet set) {
+        return Optional.ofNullable(sets.get(ResourceID.fromResource(set)))
+                .filter(watched -> watched.reference().equals(SetReference.of(set)))
+                .flatMap(watched -> watched.activeCoordinator()
+                        .flatMap(SetCoordinator::latestView)
+                        .map(view -> new RuntimeShard.Monitor(view, watched.runtime())));
     }
 
     Set<ResourceID> ids() {

@@ -43,6 +43,7 @@
 /// | `backup` | Backups, their schedule, and the restore from one |
 /// | `annotation` | The commands that users give by annotation |
 /// | `recovery` | Adopts the pods, PVCs and Secrets of an earlier set |
+/// | `sharded` | Sharded sets: their shards, entry Service and status |
 ///
 /// | file | responsibility |
 /// |---|---|

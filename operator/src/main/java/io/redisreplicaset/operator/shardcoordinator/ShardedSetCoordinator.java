@@ -123,6 +123,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
 
         List<String> failures = new ArrayList<>(lifecycle.reconcile(set, step));
         failures.addAll(links.failures());
+        failures.addAll(runtime.failures());
         ShardedPhase phase = ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
         RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures)
                 .status(save.map(ShardingAction.Save::next).orElse(set.view().state()));

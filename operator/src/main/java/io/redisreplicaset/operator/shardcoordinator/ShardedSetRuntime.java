@@ -26,6 +26,11 @@ public interface ShardedSetRuntime {
         return fromSpec;
     }
 
+    /// The platform's own operations that are failing, for the status.
+    default List<String> failures() {
+        return List.of();
+    }
+
     /// Stores the status, provided that the stored one has not changed since `read` came from [#resource].
     ///
     /// @return false if another writer changed it first

@@ -58,6 +58,7 @@ public final class OperatorMetrics {
 
     private final MeterRegistry registry;
     private final BackupGauges backups;
+    private final ShardedSetGauges shardedSets;
     private final Map<SetReference, SetFigures> sets = new ConcurrentHashMap<>();
     private final Map<SetReference, List<Gauge>> gauges = new ConcurrentHashMap<>();
     private final Map<SetReference, Instant> certificateExpiry = new ConcurrentHashMap<>();
@@ -68,6 +69,7 @@ public final class OperatorMetrics {
     public OperatorMetrics(MeterRegistry registry) {
         this.registry = registry;
         this.backups = new BackupGauges(registry);
+        this.shardedSets = new ShardedSetGauges(registry);
         for (Phase phase : Phase.values()) {
             // Exported to Prometheus as rrs_operator_sets{phase}.
             Gauge.builder("rrs.operator.sets", sets, known -> count(known, phase))
@@ -122,6 +124,10 @@ public final class OperatorMetrics {
                         "certificate.expiry.timestamp.seconds",
                         "Expiry time of the data nodes' certificate.",
                         _ -> certificateExpiry.getOrDefault(set, end.get()).getEpochSecond()));
+    }
+
+    public ShardedSetGauges shardedSets() {
+        return shardedSets;
     }
 
     public BackupGauges backups() {

@@ -19,6 +19,7 @@
 /// | [OperatorMetrics] | all operator metrics and their names |
 /// | [BackupGauges] | the backup timestamp metrics |
 /// | [SetReference] | identifies the replica set in an Event or metric |
+/// | [ShardedSetGauges] | the gauges of sharded sets |
 @NullMarked
 package io.redisreplicaset.operator.telemetry;
 

@@ -28,6 +28,14 @@ public final class SpecYaml {
         return set;
     }
 
+    /// Returns a sharded set as the API server would store it, in the namespace `shop`.
+    public static RedisShardedSet shardedSet(String name, String spec) {
+        RedisShardedSet set = new RedisShardedSet();
+        set.setMetadata(set(name, "{}").getMetadata().edit().withUid("sharded").build());
+        set.setSpec(YAML.convertValue(tree(spec), RedisShardedSetSpec.class));
+        return set;
+    }
+
     public static RedisReplicaSetSpec spec(String yaml) {
         RedisReplicaSetSpec spec = SpecReader.read(tree(yaml), SpecReader.UnknownField.REFUSE);
         if (!spec.unreadable().isEmpty()) {

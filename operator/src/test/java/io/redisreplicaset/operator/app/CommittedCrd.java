@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -45,6 +46,10 @@ final class CommittedCrd {
     static void apply(KubernetesClient client, JsonNode crd) {
         apply(client, crd, RedisReplicaSet.class);
         apply(client, read("redisreplicasetbackups"), RedisReplicaSetBackup.class);
+    }
+
+    static void applySharded(KubernetesClient client) {
+        apply(client, read("redisshardedsets"), RedisShardedSet.class);
     }
 
     private static void apply(KubernetesClient client, JsonNode crd, Class<? extends HasMetadata> kind) {

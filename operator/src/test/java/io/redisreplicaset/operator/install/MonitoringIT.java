@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -81,6 +82,7 @@ final class MonitoringIT {
         SetReference cache = new SetReference("shop", "cache", "uid");
         metrics.update(cache, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
         metrics.certificateExpiry(cache, Optional.of(Instant.EPOCH));
+        metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.backups().update(cache, Optional.empty(), Optional.empty());
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();

@@ -87,7 +87,8 @@ final class KubernetesSetRuntimeTest {
                 CLOCK,
                 wallClock,
                 "node",
-                "operator");
+                "operator",
+                _ -> {});
         return new WatchedSet(onServer, cluster, () -> true, () -> {}).runtime();
     }
 

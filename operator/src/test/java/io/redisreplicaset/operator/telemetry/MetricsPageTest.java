@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class MetricsPageTest {
         Duration some = Duration.ofMillis(1);
         metrics.update(set, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, false, 0, 0, 0));
         metrics.certificateExpiry(set, Optional.of(Instant.EPOCH));
+        metrics.shardedSets().update(SpecYaml.shardedSet("orders", "shards: 3"));
         metrics.backups().update(set, Optional.of(Instant.EPOCH), Optional.empty());
         metrics.attemptEnded(new FailoverFigures("failover", "completed", some, some));
         metrics.reconciled("done", some);

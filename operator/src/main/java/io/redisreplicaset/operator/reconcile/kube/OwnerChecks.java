@@ -34,13 +34,15 @@ public final class OwnerChecks {
     /// Checks with an uncached read that the set still exists. Call before adopting an object: the set may just
     /// have been deleted with `--cascade=orphan`, and the garbage collector would then delete the adopted object.
     ///
+    /// @return the set as the API server has it
     /// @throws IllegalStateException if the set was deleted or being deleted
-    public static void requireLive(KubernetesClient client, HasMetadata cached) {
-        HasMetadata live = client.resource(cached).get();
+    public static <T extends HasMetadata> T requireLive(KubernetesClient client, T cached) {
+        T live = client.resource(cached).get();
         if (live == null
                 || live.isMarkedForDeletion()
                 || !live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
             throw new IllegalStateException("the " + cached.getKind() + " was deleted");
         }
+        return live;
     }
 }

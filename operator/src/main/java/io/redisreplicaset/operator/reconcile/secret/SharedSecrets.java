@@ -22,13 +22,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The Secrets of one sharded set: the client password and the CA that its shards read, the password for the links
-/// between them, and the connection Secret. Confined to the reconcile thread, except for [#linkPassword].
+/// between them, and the connection Secret. Confined to the reconcile thread.
 public final class SharedSecrets {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final NamedSecrets secrets;
     private final InstantSource wallClock;
-    private volatile Optional<String> linkPassword = Optional.empty();
+    private Optional<String> linkPassword = Optional.empty();
 
     /// What a connection Secret tells applications to connect with.
     ///
@@ -57,19 +57,25 @@ public final class SharedSecrets {
         this.wallClock = wallClock;
     }
 
-    /// Returns the password of the user `replicaset:shard`; empty until [#refresh] has read it.
+    /// Returns the password of the user `replicaset:shard`; empty until [#refreshLinkPassword] has read it.
     public Optional<String> linkPassword() {
         return linkPassword;
     }
 
-    /// Creates the missing passwords, and creates or renews the CA.
+    /// Reads the password for links, and creates it if it is missing.
     ///
-    /// @throws IllegalStateException if a Secret is invalid or has another owner
-    public void refresh(RedisShardedSet set) {
+    /// @throws IllegalStateException if its Secret is invalid or has another owner
+    public void refreshLinkPassword(RedisShardedSet set) {
         String internal = Names.internalSecret(set.getMetadata().getName());
         Secret link = Objects.requireNonNullElseGet(
                 secrets.readOwned(set, internal), () -> create(set, internal, linkPassword));
         linkPassword = Optional.of(password(link, NodeSecret.PASSWORD_KEY));
+    }
+
+    /// Creates the client password if it is missing, and creates or renews the CA.
+    ///
+    /// @throws IllegalStateException if a Secret is invalid or has another owner
+    public void refresh(RedisShardedSet set) {
         RedisReplicaSetSpec template = set.getSpec().template();
         String ofClients = ShardSets.passwordSecret(set).name();
         if (template.passwordSecret() == null && secrets.readGenerated(set, ofClients) == null) {

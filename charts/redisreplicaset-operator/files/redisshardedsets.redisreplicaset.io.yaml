@@ -1,0 +1,2880 @@
+# Made from the classes of io.redisreplicaset.operator.api; CrdDriftTest says how to make it anew.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: redisshardedsets.redisreplicaset.io
+spec:
+  group: redisreplicaset.io
+  names:
+    categories:
+    - all
+    kind: RedisShardedSet
+    plural: redisshardedsets
+    shortNames:
+    - rrsharded
+    singular: redisshardedset
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.shards
+      name: SHARDS
+      priority: 0
+      type: integer
+    - jsonPath: .status.readyShards
+      name: READY
+      priority: 0
+      type: integer
+    - jsonPath: .status.phase
+      name: PHASE
+      priority: 0
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      priority: 0
+      type: date
+    - jsonPath: .status.phaseReason
+      name: MESSAGE
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: "A data set in cluster mode: 16,384 hash slots spread over RedisReplicaSets."
+        properties:
+          spec:
+            description: The desired state.
+            properties:
+              adopt:
+                description: "A running RedisReplicaSet in this namespace that becomes the first shard, with its data, password and CA. The template must equal its spec at that time."
+                maxLength: 50
+                minLength: 1
+                pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
+                type: string
+              shards:
+                description: "Number of shards. `kubectl scale` changes it, and the slots migrate online."
+                format: int32
+                maximum: 64
+                minimum: 1
+                type: integer
+              template:
+                default:
+                  durability: Async
+                  failover:
+                    detectionTimeoutMillis: 2000
+                    enabled: true
+                  hibernated: false
+                  networkPolicy:
+                    enabled: false
+                  nodeFailure:
+                    rebalance: true
+                    replacePodAfterSeconds: 60
+                    replaceVolumeAfterSeconds: 600
+                  paused: false
+                  persistence:
+                    enabled: false
+                    reclaimPolicy: Retain
+                  podDisruptionBudget:
+                    enabled: true
+                    maxUnavailable: 1
+                  replicas: 3
+                  services:
+                    type: ClusterIP
+                  terminationGracePeriodSeconds: 30
+                  topology:
+                    type: Star
+                  update:
+                    master: Automatic
+                    stabilizationSeconds: 1
+                description: The RedisReplicaSet spec of every shard. A change reaches one shard at a time; paused and hibernated reach all at once.
+                properties:
+                  affinity:
+                    description: "Scheduling constraints, as in a pod. They apply in addition to the spread over Kubernetes nodes."
+                    properties:
+                      nodeAffinity:
+                        description: Selects Kubernetes nodes by their labels.
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: "Preferences: the scheduler adds up their weights."
+                            items:
+                              properties:
+                                preference:
+                                  description: The preferred Kubernetes nodes.
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchFields:
+                                      description: Conditions on fields of the node; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  type: object
+                                weight:
+                                  description: "Weight of the preference, 1 to 100."
+                                  format: int32
+                                  type: integer
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Requirements that the scheduler must meet.
+                            properties:
+                              nodeSelectorTerms:
+                                description: Terms of which one must hold.
+                                items:
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchFields:
+                                      description: Conditions on fields of the node; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  type: object
+                                maxItems: 64
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                        type: object
+                      podAffinity:
+                        description: Pods that a data node should run near.
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: "Preferences: the scheduler adds up their weights."
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  description: The pods that the term selects.
+                                  properties:
+                                    labelSelector:
+                                      description: Selects the pods by their labels.
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on labels; all must hold.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: Name of a label or of a taint.
+                                                maxLength: 1024
+                                                type: string
+                                              operator:
+                                                description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                                maxLength: 1024
+                                                type: string
+                                              values:
+                                                description: The values to compare with.
+                                                items:
+                                                  maxLength: 1024
+                                                  type: string
+                                                maxItems: 64
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            type: object
+                                          maxItems: 64
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            maxLength: 1024
+                                            type: string
+                                          description: Labels and their values; all must hold.
+                                          maxProperties: 64
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Labels whose values must be those of the new pod.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Labels whose values must not be those of the new pod.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: Selects the pods' namespaces by their labels.
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on labels; all must hold.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: Name of a label or of a taint.
+                                                maxLength: 1024
+                                                type: string
+                                              operator:
+                                                description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                                maxLength: 1024
+                                                type: string
+                                              values:
+                                                description: The values to compare with.
+                                                items:
+                                                  maxLength: 1024
+                                                  type: string
+                                                maxItems: 64
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            type: object
+                                          maxItems: 64
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            maxLength: 1024
+                                            type: string
+                                          description: Labels and their values; all must hold.
+                                          maxProperties: 64
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: "Names of the pods' namespaces. Default: that of the set."
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    topologyKey:
+                                      description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
+                                      maxLength: 1024
+                                      type: string
+                                  type: object
+                                weight:
+                                  description: "Weight of the preference, 1 to 100."
+                                  format: int32
+                                  type: integer
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Requirements that the scheduler must meet.
+                            items:
+                              properties:
+                                labelSelector:
+                                  description: Selects the pods by their labels.
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        maxLength: 1024
+                                        type: string
+                                      description: Labels and their values; all must hold.
+                                      maxProperties: 64
+                                      type: object
+                                  type: object
+                                matchLabelKeys:
+                                  description: Labels whose values must be those of the new pod.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  description: Labels whose values must not be those of the new pod.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  description: Selects the pods' namespaces by their labels.
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        maxLength: 1024
+                                        type: string
+                                      description: Labels and their values; all must hold.
+                                      maxProperties: 64
+                                      type: object
+                                  type: object
+                                namespaces:
+                                  description: "Names of the pods' namespaces. Default: that of the set."
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
+                                  maxLength: 1024
+                                  type: string
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                      podAntiAffinity:
+                        description: Pods that a data node should run apart from.
+                        properties:
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: "Preferences: the scheduler adds up their weights."
+                            items:
+                              properties:
+                                podAffinityTerm:
+                                  description: The pods that the term selects.
+                                  properties:
+                                    labelSelector:
+                                      description: Selects the pods by their labels.
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on labels; all must hold.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: Name of a label or of a taint.
+                                                maxLength: 1024
+                                                type: string
+                                              operator:
+                                                description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                                maxLength: 1024
+                                                type: string
+                                              values:
+                                                description: The values to compare with.
+                                                items:
+                                                  maxLength: 1024
+                                                  type: string
+                                                maxItems: 64
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            type: object
+                                          maxItems: 64
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            maxLength: 1024
+                                            type: string
+                                          description: Labels and their values; all must hold.
+                                          maxProperties: 64
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Labels whose values must be those of the new pod.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Labels whose values must not be those of the new pod.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: Selects the pods' namespaces by their labels.
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on labels; all must hold.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: Name of a label or of a taint.
+                                                maxLength: 1024
+                                                type: string
+                                              operator:
+                                                description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                                maxLength: 1024
+                                                type: string
+                                              values:
+                                                description: The values to compare with.
+                                                items:
+                                                  maxLength: 1024
+                                                  type: string
+                                                maxItems: 64
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            type: object
+                                          maxItems: 64
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchLabels:
+                                          additionalProperties:
+                                            maxLength: 1024
+                                            type: string
+                                          description: Labels and their values; all must hold.
+                                          maxProperties: 64
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: "Names of the pods' namespaces. Default: that of the set."
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    topologyKey:
+                                      description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
+                                      maxLength: 1024
+                                      type: string
+                                  type: object
+                                weight:
+                                  description: "Weight of the preference, 1 to 100."
+                                  format: int32
+                                  type: integer
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Requirements that the scheduler must meet.
+                            items:
+                              properties:
+                                labelSelector:
+                                  description: Selects the pods by their labels.
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        maxLength: 1024
+                                        type: string
+                                      description: Labels and their values; all must hold.
+                                      maxProperties: 64
+                                      type: object
+                                  type: object
+                                matchLabelKeys:
+                                  description: Labels whose values must be those of the new pod.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                mismatchLabelKeys:
+                                  description: Labels whose values must not be those of the new pod.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                namespaceSelector:
+                                  description: Selects the pods' namespaces by their labels.
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on labels; all must hold.
+                                      items:
+                                        properties:
+                                          key:
+                                            description: Name of a label or of a taint.
+                                            maxLength: 1024
+                                            type: string
+                                          operator:
+                                            description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                            maxLength: 1024
+                                            type: string
+                                          values:
+                                            description: The values to compare with.
+                                            items:
+                                              maxLength: 1024
+                                              type: string
+                                            maxItems: 64
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        type: object
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        maxLength: 1024
+                                        type: string
+                                      description: Labels and their values; all must hold.
+                                      maxProperties: 64
+                                      type: object
+                                  type: object
+                                namespaces:
+                                  description: "Names of the pods' namespaces. Default: that of the set."
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                topologyKey:
+                                  description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
+                                  maxLength: 1024
+                                  type: string
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        type: object
+                    type: object
+                  auth:
+                    description: Passwords and users.
+                    properties:
+                      defaultUser:
+                        description: The user `default`. A change is applied without a restart.
+                        properties:
+                          passwordless:
+                            description: "If true, every client that can reach the set is logged in as the user `default`, without a password. All other users still need theirs. Default: false."
+                            type: boolean
+                          rules:
+                            description: "Rules for keys, channels and commands in ACL SETUSER syntax, for example `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`."
+                            maxLength: 1024
+                            minLength: 1
+                            pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
+                            type: string
+                        type: object
+                      rotationGraceSeconds:
+                        description: "How long an application's old password stays valid after all data nodes accept the new one. Default: 3600."
+                        format: int32
+                        maximum: 2592000
+                        minimum: 0
+                        type: integer
+                      secretRef:
+                        description: "A Secret in the same namespace that holds the password. Default: the operator creates <set>-auth. The reference cannot be changed once the set has started. To rotate the password, change it in the Secret."
+                        properties:
+                          key:
+                            default: password
+                            description: Key of the Secret whose value is the password.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      users:
+                        description: ACL users besides `default`. A change is applied without a restart.
+                        items:
+                          properties:
+                            name:
+                              description: The name that the user logs in with.
+                              maxLength: 64
+                              minLength: 1
+                              pattern: "^[A-Za-z0-9][A-Za-z0-9_.@-]*$"
+                              type: string
+                            rules:
+                              description: "Rules for keys, channels and commands in ACL SETUSER syntax, for example `~cart:* +@read`. No passwords."
+                              maxLength: 1024
+                              minLength: 1
+                              pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
+                              type: string
+                            secretRef:
+                              description: A Secret in the same namespace that holds the user's password.
+                              properties:
+                                key:
+                                  default: password
+                                  description: Key of the Secret whose value is the password.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                                name:
+                                  description: Name of the Secret.
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: string
+                              required:
+                              - name
+                              type: object
+                          required:
+                          - name
+                          - rules
+                          - secretRef
+                          type: object
+                          x-kubernetes-validations:
+                          - fieldPath: .name
+                            message: belongs to the operator
+                            rule: "!(self.name in ['default', 'replicaset'])"
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                    type: object
+                  backup:
+                    description: "Where backups go, when they are taken, and how many are kept."
+                    properties:
+                      jobMetadata:
+                        description: Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              maxLength: 4096
+                              type: string
+                            description: Annotations to add.
+                            maxProperties: 32
+                            type: object
+                          labels:
+                            additionalProperties:
+                              maxLength: 63
+                              type: string
+                            description: Labels to add.
+                            maxProperties: 32
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .labels
+                          message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                          rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                        - fieldPath: .annotations
+                          message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                          rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                      keep:
+                        description: "The number of completed scheduled backups to keep; older ones are deleted from the store. On-demand backups are never deleted. Default: 7."
+                        format: int32
+                        maximum: 365
+                        minimum: 1
+                        type: integer
+                      schedule:
+                        description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
+                        maxLength: 128
+                        pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                        type: string
+                      store:
+                        description: The bucket or PVC that stores this set's backups.
+                        properties:
+                          claimName:
+                            description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          s3:
+                            description: A bucket in S3 or an S3-compatible object store.
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              endpoint:
+                                description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              kmsKeyId:
+                                description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                                maxLength: 1024
+                                pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                                type: string
+                              prefix:
+                                description: "Key prefix of new backups, for example clusters/prod."
+                                maxLength: 256
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                type: string
+                              proxy:
+                                description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                                maxLength: 253
+                                pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
+                                type: string
+                              region:
+                                description: "The region that requests are signed for. Default: us-east-1."
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              secretName:
+                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              serverSideEncryption:
+                                description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                                maxLength: 63
+                                pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                                type: string
+                              serviceAccountName:
+                                description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              stsEndpoint:
+                                description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              virtualHosted:
+                                description: "Puts the bucket into the host name instead of the path. Default: false."
+                                type: boolean
+                            required:
+                            - bucket
+                            type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
+                            - fieldPath: .stsEndpoint
+                              message: needs serviceAccountName
+                              rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                            - fieldPath: .kmsKeyId
+                              message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                              rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
+                        type: object
+                        x-kubernetes-validations:
+                        - message: has either s3 or claimName
+                          rule: has(self.s3) != has(self.claimName)
+                      timeoutSeconds:
+                        description: "The timeout of one backup attempt. Default: 3600."
+                        format: int32
+                        maximum: 86400
+                        minimum: 30
+                        type: integer
+                    required:
+                    - store
+                    type: object
+                  bootstrap:
+                    description: "Initial data of a new set. Ignored once the set has started, and may then be removed."
+                    properties:
+                      fromBackup:
+                        description: The backup to restore into a new set. The set has no master until the restore completes.
+                        properties:
+                          name:
+                            description: A RedisReplicaSetBackup in the same namespace. The set waits until that backup has completed.
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          path:
+                            description: "The backup's full path in the bucket or PVC, including the prefix."
+                            maxLength: 1024
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                            type: string
+                          sha256:
+                            description: "The backup's expected SHA-256 checksum. Default: the value in <path>.sha256."
+                            maxLength: 64
+                            pattern: "^[0-9a-f]{64}$"
+                            type: string
+                          store:
+                            description: "The bucket or PVC that holds the backup. Use it with path instead of name, for example to restore in another cluster."
+                            properties:
+                              claimName:
+                                description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              s3:
+                                description: A bucket in S3 or an S3-compatible object store.
+                                properties:
+                                  bucket:
+                                    description: Name of the bucket. It must exist.
+                                    maxLength: 63
+                                    pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                    type: string
+                                  endpoint:
+                                    description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                                    maxLength: 253
+                                    pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                    type: string
+                                  kmsKeyId:
+                                    description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                                    maxLength: 1024
+                                    pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                                    type: string
+                                  prefix:
+                                    description: "Key prefix of new backups, for example clusters/prod."
+                                    maxLength: 256
+                                    pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                    type: string
+                                  proxy:
+                                    description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                                    maxLength: 253
+                                    pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
+                                    type: string
+                                  region:
+                                    description: "The region that requests are signed for. Default: us-east-1."
+                                    maxLength: 63
+                                    pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                    type: string
+                                  secretName:
+                                    description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
+                                    maxLength: 253
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                    type: string
+                                  serverSideEncryption:
+                                    description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                                    maxLength: 63
+                                    pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                                    type: string
+                                  serviceAccountName:
+                                    description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                                    maxLength: 253
+                                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                    type: string
+                                  stsEndpoint:
+                                    description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                                    maxLength: 253
+                                    pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                    type: string
+                                  virtualHosted:
+                                    description: "Puts the bucket into the host name instead of the path. Default: false."
+                                    type: boolean
+                                required:
+                                - bucket
+                                type: object
+                                x-kubernetes-validations:
+                                - fieldPath: .secretName
+                                  message: is required unless serviceAccountName is set
+                                  rule: has(self.secretName) || has(self.serviceAccountName)
+                                - fieldPath: .stsEndpoint
+                                  message: needs serviceAccountName
+                                  rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                                - fieldPath: .kmsKeyId
+                                  message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                                  rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
+                            type: object
+                            x-kubernetes-validations:
+                            - message: has either s3 or claimName
+                              rule: has(self.s3) != has(self.claimName)
+                        type: object
+                        x-kubernetes-validations:
+                        - message: "has either name alone, or store and path"
+                          rule: "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256) : has(self.store) && has(self.path)"
+                    required:
+                    - fromBackup
+                    type: object
+                  config:
+                    additionalProperties:
+                      maxItems: 0
+                      maxLength: 512
+                      maxProperties: 0
+                      pattern: "^-?([^-\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]*)?$"
+                      x-kubernetes-preserve-unknown-fields: true
+                    description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, except for the few keys that are read only at startup."
+                    maxProperties: 64
+                    type: object
+                  durability:
+                    default: Async
+                    description: "When a write is acknowledged. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority has it on disk, so that no power cut can lose it either; needs persistence too."
+                    enum:
+                    - Async
+                    - Quorum
+                    - QuorumFsync
+                    type: string
+                  failover:
+                    default:
+                      detectionTimeoutMillis: 2000
+                      enabled: true
+                    description: Failure detection and automatic failover.
+                    properties:
+                      busyTimeoutMillis:
+                        description: "How long one command or script may run. A busy master keeps its role until then. Past the limit a script that has not written is killed; otherwise the set fails over, and a data node that stays busy is restarted. Never less than detectionTimeoutMillis in effect. Default: 30000."
+                        format: int32
+                        maximum: 3600000
+                        minimum: 1000
+                        type: integer
+                      detectionTimeoutMillis:
+                        default: 2000
+                        description: How long a node may be unresponsive before its peers report it down. A closed connection counts at once.
+                        format: int32
+                        maximum: 60000
+                        minimum: 200
+                        type: integer
+                      enabled:
+                        default: true
+                        description: Whether a failed master is replaced automatically. When false the set waits for its master to return.
+                        type: boolean
+                      isolation:
+                        description: "What a master does when it cannot reach a majority of its set. CloseWrites refuses reads and writes after the isolation timeout, which bounds what a partition can lose, and has no effect with fewer than three voters; KeepWriting keeps serving. Default: CloseWrites from three replicas up, KeepWriting below."
+                        enum:
+                        - CloseWrites
+                        - KeepWriting
+                        type: string
+                      isolationTimeoutMillis:
+                        description: "How long a master that cannot reach a majority still executes reads and writes. Default: detectionTimeoutMillis."
+                        format: int32
+                        maximum: 60000
+                        minimum: 200
+                        type: integer
+                    type: object
+                  hibernated:
+                    default: false
+                    description: "When true all data nodes save and shut down, the master first; PVCs, Services and Secrets are kept. False restarts the set with its data. Requires persistence."
+                    type: boolean
+                  image:
+                    description: "Image of the data node. Default: the one that the operator is configured with, so an upgrade of the operator brings a rolling update."
+                    maxLength: 512
+                    minLength: 1
+                    type: string
+                  imagePullPolicy:
+                    description: "When the image is pulled. Default: IfNotPresent."
+                    enum:
+                    - Always
+                    - IfNotPresent
+                    - Never
+                    type: string
+                  inheritedMetadata:
+                    description: Labels and annotations of every object that the operator creates for the set. A change is applied without a restart.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: Annotations to add.
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels to add.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                  networkPolicy:
+                    default:
+                      enabled: false
+                    description: A NetworkPolicy that restricts access to the data nodes.
+                    properties:
+                      clientCidrs:
+                        description: "IP ranges of additional clients, as the pods see their addresses."
+                        items:
+                          maxLength: 43
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      clientNamespaces:
+                        description: "Namespaces whose pods may be clients. Default: the set's namespace."
+                        items:
+                          maxLength: 63
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      clientPodLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: "Labels that a pod of those namespaces must have to be a client. Default: none."
+                        maxProperties: 32
+                        type: object
+                      enabled:
+                        default: false
+                        description: "Whether a NetworkPolicy admits only the set's nodes, the operator and the clients named here. The health and metrics port stays open."
+                        type: boolean
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .clientNamespaces
+                      message: every entry is the name of a namespace
+                      rule: "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))"
+                    - fieldPath: .clientCidrs
+                      message: every entry is a range such as 10.0.0.0/8 or fd00::/8
+                      rule: "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
+                    - fieldPath: .clientPodLabels
+                      message: every key and value has the syntax of a label
+                      rule: "!has(self.clientPodLabels) || self.clientPodLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.clientPodLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                  nodeFailure:
+                    default:
+                      rebalance: true
+                      replacePodAfterSeconds: 60
+                      replaceVolumeAfterSeconds: 600
+                    description: What the operator does when a Kubernetes node is lost.
+                    properties:
+                      rebalance:
+                        default: true
+                        description: "Whether a data node is moved when it shares a Kubernetes node with so many others that losing that node would block the set, and another node is available."
+                        type: boolean
+                      replacePodAfterSeconds:
+                        default: 60
+                        description: How long a data node without a volume may be silent before its pod is replaced. The operator also waits until Kubernetes reports the pod's node as not ready. 0 turns this off.
+                        format: int32
+                        maximum: 604800
+                        minimum: 0
+                        type: integer
+                      replaceVolumeAfterSeconds:
+                        default: 600
+                        description: How long a data node whose volume is on a lost Kubernetes node may be silent before it is re-created on a new volume. The old PVC is kept. 0 turns this off.
+                        format: int32
+                        maximum: 604800
+                        minimum: 0
+                        type: integer
+                    type: object
+                  nodeSelector:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: Labels that a Kubernetes node must have to run a data node.
+                    maxProperties: 32
+                    type: object
+                  paused:
+                    default: false
+                    description: "Suspends reconciliation: no failover, no repair and no other change."
+                    type: boolean
+                  persistence:
+                    default:
+                      enabled: false
+                      reclaimPolicy: Retain
+                    description: Persistent storage of the data nodes.
+                    properties:
+                      autoGrow:
+                        description: Lets the volumes grow by half when one is 85 % full. Their StorageClass must allow expansion.
+                        properties:
+                          maxSize:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: The maximum size to which a PVC is expanded automatically.
+                            maxLength: 32
+                            pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                            x-kubernetes-int-or-string: true
+                        required:
+                        - maxSize
+                        type: object
+                      enabled:
+                        default: false
+                        description: Whether each node keeps its data on its own PVC. When false the data lives in an emptyDir and is deleted with the pod. Cannot be changed once the set has started.
+                        type: boolean
+                      fromVolumeSnapshot:
+                        description: A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set has already started or finds retained volumes.
+                        maxLength: 253
+                        type: string
+                      reclaimPolicy:
+                        default: Retain
+                        description: "What happens to a volume when its node or the set is deleted: Retain keeps it, Delete removes it."
+                        enum:
+                        - Delete
+                        - Retain
+                        type: string
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it shrinks none."
+                        maxLength: 32
+                        pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                        x-kubernetes-int-or-string: true
+                      storageClassName:
+                        description: "StorageClass of the volumes. Default: the cluster's default class. A change applies to new PVCs and to those that have no volume yet."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      volumeSnapshotClassName:
+                        description: "VolumeSnapshotClass of the snapshots that the annotation redisreplicaset.io/volume-snapshot asks for. Default: the cluster's default class."
+                        maxLength: 253
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .size
+                      message: "persistence needs a size, for example 10Gi"
+                      rule: '!self.enabled || has(self.size)'
+                    - fieldPath: .size
+                      message: size must be greater than 0
+                      rule: '!has(self.size) || quantity(string(self.size)).isGreaterThan(quantity(''0''))'
+                    - fieldPath: .autoGrow
+                      message: autoGrow needs persistence.enabled
+                      rule: '!has(self.autoGrow) || self.enabled'
+                    - fieldPath: .autoGrow.maxSize
+                      message: maxSize is at least size
+                      rule: '!has(self.autoGrow) || !has(self.size) || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0'
+                    - fieldPath: .volumeSnapshotClassName
+                      message: "needs persistence.enabled, and is a DNS name in lower case"
+                      rule: "!has(self.volumeSnapshotClassName) || (self.enabled && self.volumeSnapshotClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                    - fieldPath: .fromVolumeSnapshot
+                      message: "needs persistence.enabled, and is a DNS name in lower case"
+                      rule: "!has(self.fromVolumeSnapshot) || (self.enabled && self.fromVolumeSnapshot.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                  podAnnotations:
+                    additionalProperties:
+                      maxLength: 4096
+                      type: string
+                    description: Additional annotations of the pods. A change is applied without a restart.
+                    maxProperties: 32
+                    type: object
+                  podDisruptionBudget:
+                    default:
+                      enabled: true
+                      maxUnavailable: 1
+                    description: How many nodes may be evicted at a time.
+                    properties:
+                      enabled:
+                        default: true
+                        description: Whether the set has a PodDisruptionBudget.
+                        type: boolean
+                      maxUnavailable:
+                        default: 1
+                        description: How many data nodes may be evicted at a time. A value above 1 must leave a majority.
+                        format: int32
+                        maximum: 4
+                        minimum: 1
+                        type: integer
+                    type: object
+                  podLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: Additional labels of the pods. A change is applied without a restart.
+                    maxProperties: 32
+                    type: object
+                  podTemplate:
+                    description: Additional fields of the pods. A change is a rolling update.
+                    properties:
+                      containers:
+                        description: "Sidecar containers, as in a pod. They may mount the volume password, and the volume data read-only. The default securityContext is the data node's restricted one. Privileges, root and hostPort are not allowed."
+                        items:
+                          properties:
+                            image:
+                              description: What it runs.
+                              maxLength: 1024
+                              type: string
+                            name:
+                              description: "The name, unique within the pod."
+                              maxLength: 253
+                              type: string
+                            ports:
+                              description: Where it listens.
+                              items:
+                                properties:
+                                  containerPort:
+                                    description: The number of the port.
+                                    format: int32
+                                    type: integer
+                                  hostPort:
+                                    description: Refused.
+                                    format: int32
+                                    type: integer
+                                required:
+                                - containerPort
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            securityContext:
+                              description: Its rights.
+                              properties:
+                                allowPrivilegeEscalation:
+                                  description: Must not be true.
+                                  type: boolean
+                                appArmorProfile:
+                                  description: The AppArmor profile.
+                                  properties:
+                                    type:
+                                      description: Must not be Unconfined.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                capabilities:
+                                  description: Linux capabilities to add or drop.
+                                  properties:
+                                    add:
+                                      description: None but NET_BIND_SERVICE.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                privileged:
+                                  description: Must not be true.
+                                  type: boolean
+                                procMount:
+                                  description: Must be Default.
+                                  maxLength: 1024
+                                  type: string
+                                runAsNonRoot:
+                                  description: Must not be false.
+                                  type: boolean
+                                runAsUser:
+                                  description: Must not be 0.
+                                  format: int64
+                                  type: integer
+                                seLinuxOptions:
+                                  description: Its SELinux label.
+                                  properties:
+                                    type:
+                                      description: Refused.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                seccompProfile:
+                                  description: The seccomp profile.
+                                  properties:
+                                    type:
+                                      description: Must not be Unconfined.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            volumeMounts:
+                              description: The container's volume mounts.
+                              items:
+                                properties:
+                                  mountPath:
+                                    description: The mount path in the container.
+                                    maxLength: 1024
+                                    type: string
+                                  name:
+                                    description: The name of the volume.
+                                    maxLength: 253
+                                    type: string
+                                  readOnly:
+                                    description: Whether the mount is read-only.
+                                    type: boolean
+                                required:
+                                - mountPath
+                                - name
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - image
+                          - name
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      env:
+                        description: Additional environment variables of the data node's container.
+                        items:
+                          properties:
+                            name:
+                              description: The name of the variable.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - name
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      imagePullSecrets:
+                        description: Names of the image pull Secrets.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      initContainers:
+                        description: "Init containers, as in a pod, with the same restrictions as containers. With restartPolicy Always they are native sidecars, which stop after the data node."
+                        items:
+                          properties:
+                            image:
+                              description: What it runs.
+                              maxLength: 1024
+                              type: string
+                            name:
+                              description: "The name, unique within the pod."
+                              maxLength: 253
+                              type: string
+                            ports:
+                              description: Where it listens.
+                              items:
+                                properties:
+                                  containerPort:
+                                    description: The number of the port.
+                                    format: int32
+                                    type: integer
+                                  hostPort:
+                                    description: Refused.
+                                    format: int32
+                                    type: integer
+                                required:
+                                - containerPort
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            securityContext:
+                              description: Its rights.
+                              properties:
+                                allowPrivilegeEscalation:
+                                  description: Must not be true.
+                                  type: boolean
+                                appArmorProfile:
+                                  description: The AppArmor profile.
+                                  properties:
+                                    type:
+                                      description: Must not be Unconfined.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                capabilities:
+                                  description: Linux capabilities to add or drop.
+                                  properties:
+                                    add:
+                                      description: None but NET_BIND_SERVICE.
+                                      items:
+                                        maxLength: 1024
+                                        type: string
+                                      maxItems: 64
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                privileged:
+                                  description: Must not be true.
+                                  type: boolean
+                                procMount:
+                                  description: Must be Default.
+                                  maxLength: 1024
+                                  type: string
+                                runAsNonRoot:
+                                  description: Must not be false.
+                                  type: boolean
+                                runAsUser:
+                                  description: Must not be 0.
+                                  format: int64
+                                  type: integer
+                                seLinuxOptions:
+                                  description: Its SELinux label.
+                                  properties:
+                                    type:
+                                      description: Refused.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                seccompProfile:
+                                  description: The seccomp profile.
+                                  properties:
+                                    type:
+                                      description: Must not be Unconfined.
+                                      maxLength: 1024
+                                      type: string
+                                  required: []
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            volumeMounts:
+                              description: The container's volume mounts.
+                              items:
+                                properties:
+                                  mountPath:
+                                    description: The mount path in the container.
+                                    maxLength: 1024
+                                    type: string
+                                  name:
+                                    description: The name of the volume.
+                                    maxLength: 253
+                                    type: string
+                                  readOnly:
+                                    description: Whether the mount is read-only.
+                                    type: boolean
+                                required:
+                                - mountPath
+                                - name
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - image
+                          - name
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                      priorityClassName:
+                        description: PriorityClass of the pods.
+                        maxLength: 253
+                        type: string
+                      runtimeClassName:
+                        description: RuntimeClass of the pods.
+                        maxLength: 253
+                        type: string
+                      schedulerName:
+                        description: The scheduler that places the pods.
+                        maxLength: 253
+                        type: string
+                      volumeMounts:
+                        description: Where the node's container mounts those volumes.
+                        items:
+                          properties:
+                            mountPath:
+                              description: The mount path in the container.
+                              maxLength: 1024
+                              type: string
+                            name:
+                              description: The name of the volume.
+                              maxLength: 253
+                              type: string
+                            readOnly:
+                              description: Whether the mount is read-only.
+                              type: boolean
+                          required:
+                          - mountPath
+                          - name
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      volumes:
+                        description: "Additional volumes, as in a pod. hostPath is not allowed."
+                        items:
+                          properties:
+                            hostPath:
+                              description: Refused.
+                              properties:
+                                path:
+                                  description: A directory of the Kubernetes node.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            name:
+                              description: "The name, unique within the pod."
+                              maxLength: 253
+                              type: string
+                          required:
+                          - name
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - name
+                        x-kubernetes-list-type: map
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .priorityClassName
+                      message: is a DNS name in lower case
+                      rule: "!has(self.priorityClassName) || self.priorityClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                    - fieldPath: .runtimeClassName
+                      message: is a DNS name in lower case
+                      rule: "!has(self.runtimeClassName) || self.runtimeClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                    - fieldPath: .schedulerName
+                      message: is a DNS name in lower case
+                      rule: "!has(self.schedulerName) || self.schedulerName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                    - fieldPath: .imagePullSecrets
+                      message: every entry is the name of a Secret
+                      rule: "!has(self.imagePullSecrets) || self.imagePullSecrets.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                    - fieldPath: .containers
+                      message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                      rule: "!has(self.containers) || self.containers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
+                    - fieldPath: .containers
+                      message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                      rule: "!has(self.containers) || self.containers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
+                    - fieldPath: .initContainers
+                      message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                      rule: "!has(self.initContainers) || self.initContainers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
+                    - fieldPath: .initContainers
+                      message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                      rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
+                    - fieldPath: .volumes
+                      message: "data, password, internal, profile, tls and tmp belong to the operator"
+                      rule: "!has(self.volumes) || self.volumes.all(v, !(v.name in ['data', 'password', 'internal', 'profile', 'tls', 'tmp']))"
+                    - fieldPath: .env
+                      message: JDK_JAVA_OPTIONS and names that start with RRS_NODE_ belong to the operator
+                      rule: "!has(self.env) || self.env.all(v, !v.name.matches('^(RRS_NODE_|JDK_JAVA_OPTIONS$)'))"
+                    - fieldPath: .volumeMounts
+                      message: "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*"
+                      rule: "!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name) && !m.mountPath.matches('^/*((data|tmp)(/|$)|etc/*$|etc/+rrs|$)'))"
+                    - fieldPath: .containers
+                      message: none has a hostPort
+                      rule: "!has(self.containers) || self.containers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
+                    - fieldPath: .containers
+                      message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                      rule: "!has(self.containers) || self.containers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
+                    - fieldPath: .containers
+                      message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                      rule: "!has(self.containers) || self.containers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
+                    - fieldPath: .initContainers
+                      message: none has a hostPort
+                      rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
+                    - fieldPath: .initContainers
+                      message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                      rule: "!has(self.initContainers) || self.initContainers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
+                    - fieldPath: .initContainers
+                      message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                      rule: "!has(self.initContainers) || self.initContainers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
+                    - fieldPath: .volumes
+                      message: none is a hostPath
+                      rule: "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))"
+                  pvcMetadata:
+                    description: "Labels and annotations of the PVCs, existing ones too. They override inheritedMetadata."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: Annotations to add.
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels to add.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                  replicas:
+                    default: 3
+                    description: "Number of data nodes, the master included. `kubectl scale` changes it."
+                    format: int32
+                    maximum: 9
+                    minimum: 1
+                    type: integer
+                  resources:
+                    description: Requests and limits of each data node. A set that is created without any gets status.defaultResources.
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                          x-kubernetes-int-or-string: true
+                        description: "Resource limits of each data node. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory defaults to what the limit holds, and a higher one is capped at that."
+                        maxProperties: 16
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                          x-kubernetes-int-or-string: true
+                        description: "Resource requests of each data node, for example cpu: 500m, memory: 1Gi."
+                        maxProperties: 16
+                        type: object
+                    type: object
+                  services:
+                    default:
+                      type: ClusterIP
+                    description: The Services that clients connect to.
+                    properties:
+                      allNodes:
+                        description: "Creates <set>-all; {} is enough. It selects all data nodes, and each of them proxies to the master: for load balancers that register targets slowly, and for kubectl port-forward."
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              maxLength: 4096
+                              type: string
+                            description: "Annotations of this Service, in addition to services.annotations."
+                            maxProperties: 32
+                            type: object
+                          labels:
+                            additionalProperties:
+                              maxLength: 63
+                              type: string
+                            description: Labels of this Service.
+                            maxProperties: 32
+                            type: object
+                          type:
+                            description: "Type of this Service. Default: services.type."
+                            enum:
+                            - ClusterIP
+                            - LoadBalancer
+                            - NodePort
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .labels
+                          message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                          rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                        - fieldPath: .annotations
+                          message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                          rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: "Annotations of <set>, <set>-ro and <set>-all, such as those that a load balancer reads."
+                        maxProperties: 32
+                        type: object
+                      announcedHost:
+                        description: "The name under which clients outside of the cluster reach the master, for the Secret <set>-connection. Default: the address that the load balancer was given."
+                        maxLength: 253
+                        type: string
+                      ipFamilies:
+                        description: "The IP families of all Services of the set. Kubernetes does not change the first one of a Service that exists. Default: those of the cluster."
+                        items:
+                          enum:
+                          - IPv4
+                          - IPv6
+                          type: string
+                        maxItems: 2
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      ipFamilyPolicy:
+                        description: "Whether all Services of the set have addresses of both IP families. Default: SingleStack."
+                        enum:
+                        - PreferDualStack
+                        - RequireDualStack
+                        - SingleStack
+                        type: string
+                      loadBalancerSourceRanges:
+                        description: "Client CIDRs that the load balancers allow. Default: all."
+                        items:
+                          maxLength: 43
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      master:
+                        description: "Settings of <set> alone, the Service of the master."
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              maxLength: 4096
+                              type: string
+                            description: "Annotations of this Service, in addition to services.annotations."
+                            maxProperties: 32
+                            type: object
+                          labels:
+                            additionalProperties:
+                              maxLength: 63
+                              type: string
+                            description: Labels of this Service.
+                            maxProperties: 32
+                            type: object
+                          type:
+                            description: "Type of this Service. Default: services.type."
+                            enum:
+                            - ClusterIP
+                            - LoadBalancer
+                            - NodePort
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .labels
+                          message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                          rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                        - fieldPath: .annotations
+                          message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                          rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                      masterAliases:
+                        description: Additional names for the master's Service. Each is a ClusterIP Service that selects the master. <set> remains.
+                        items:
+                          maxLength: 63
+                          type: string
+                        maxItems: 4
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      nodePort:
+                        description: "The node port of <set>. Default: one that the cluster chooses."
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      replicas:
+                        description: "Settings of <set>-ro alone, the Service of the replicas."
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              maxLength: 4096
+                              type: string
+                            description: "Annotations of this Service, in addition to services.annotations."
+                            maxProperties: 32
+                            type: object
+                          labels:
+                            additionalProperties:
+                              maxLength: 63
+                              type: string
+                            description: Labels of this Service.
+                            maxProperties: 32
+                            type: object
+                          type:
+                            description: "Type of this Service. Default: services.type."
+                            enum:
+                            - ClusterIP
+                            - LoadBalancer
+                            - NodePort
+                            type: string
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .labels
+                          message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                          rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                        - fieldPath: .annotations
+                          message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                          rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                      sentinelAnnouncesMasterPort:
+                        description: "Whether the Sentinel port names the master by port 6378, whose connections survive a switchover, instead of 6379. Default: true for a new set; an existing set keeps its setting."
+                        type: boolean
+                      trafficDistribution:
+                        description: "PreferClose: <set>-ro routes to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
+                        enum:
+                        - PreferClose
+                        type: string
+                      type:
+                        default: ClusterIP
+                        description: Type of each client Service that sets none of its own.
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        - NodePort
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                    - fieldPath: .ipFamilies
+                      message: "two families differ, and need a dual-stack ipFamilyPolicy"
+                      rule: "!has(self.ipFamilies) || size(self.ipFamilies) < 2 || (self.ipFamilies[0] != self.ipFamilies[1] && has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack')"
+                    - fieldPath: .loadBalancerSourceRanges
+                      message: "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8"
+                      rule: "!has(self.loadBalancerSourceRanges) || ('LoadBalancer' in [(has(self.master) && has(self.master.type) ? self.master.type : self.type), (has(self.replicas) && has(self.replicas.type) ? self.replicas.type : self.type), (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type)] && self.loadBalancerSourceRanges.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')))"
+                    - fieldPath: .nodePort
+                      message: needs type NodePort or LoadBalancer
+                      rule: "!has(self.nodePort) || (has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP'"
+                    - fieldPath: .announcedHost
+                      message: "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address"
+                      rule: "!has(self.announcedHost) || (((has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP' || (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type) != 'ClusterIP') && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
+                    - fieldPath: .masterAliases
+                      message: "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel"
+                      rule: "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && !n.matches('^.*-(ro|all|nodes|sentinel)$'))"
+                  shard:
+                    description: Set by the operator on the shards of a RedisShardedSet. Cannot be changed.
+                    properties:
+                      index:
+                        description: Index of the shard.
+                        format: int32
+                        maximum: 63
+                        minimum: 0
+                        type: integer
+                      of:
+                        description: Name of the RedisShardedSet in this namespace.
+                        maxLength: 46
+                        minLength: 1
+                        pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
+                        type: string
+                    required:
+                    - index
+                    - of
+                    type: object
+                  source:
+                    description: "A Redis, a Valkey or another set to replicate from. This set is read-only until the annotation redisreplicaset.io/cutover. Existing data is replaced only after approval."
+                    properties:
+                      host:
+                        description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                        type: string
+                      port:
+                        default: 6379
+                        description: Port of the source's master.
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      secretRef:
+                        description: "A Secret of the same namespace that holds the password. Default: no login."
+                        properties:
+                          key:
+                            default: password
+                            description: Key of the Secret whose value is the password.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          name:
+                            description: Name of the Secret.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      tls:
+                        description: "TLS to the source; {} is enough for a certificate of a public CA."
+                        properties:
+                          caSecretName:
+                            description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs in the JVM's trust store."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          secretName:
+                            description: "A Secret with tls.crt and tls.key, for a source that asks clients for a certificate."
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          serverName:
+                            description: "The name that the source's certificate must have. Default: host."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                            type: string
+                        type: object
+                      username:
+                        description: "The ACL user to log in as. Default: the user `default`."
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                    required:
+                    - host
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .username
+                      message: "needs secretRef, the Secret of its password"
+                      rule: '!has(self.username) || has(self.secretRef)'
+                  terminationGracePeriodSeconds:
+                    default: 30
+                    description: How long a terminating data node may take to switch over and save its data.
+                    format: int32
+                    maximum: 3600
+                    minimum: 1
+                    type: integer
+                  tls:
+                    description: "TLS for clients, between the nodes and from the operator; {} is enough. Enabling or disabling it on a running set takes three rolling updates. Certificates change without a restart."
+                    properties:
+                      allowPlain:
+                        default: false
+                        description: "When true the same ports also accept plaintext clients, for a migration. The data nodes and the operator still use TLS. A change is a rolling update."
+                        type: boolean
+                      caSecretName:
+                        description: "A Secret whose ca.crt is trusted as well: the CA of clients, or that of secretName where that Secret has no ca.crt."
+                        maxLength: 253
+                        type: string
+                      clientAuth:
+                        default: None
+                        description: "Whether a TLS client must present a certificate from a trusted CA, in addition to its password. Optional verifies one if it is presented. A change is a rolling update."
+                        enum:
+                        - None
+                        - Optional
+                        - Required
+                        type: string
+                      dnsNames:
+                        description: "Additional DNS names in the generated certificate, such as a load balancer's. The names of the Services and pods are always included."
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      secretName:
+                        description: "A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager writes it. Default: the operator generates a CA and a certificate, and renews both."
+                        maxLength: 253
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .secretName
+                      message: is the name of a Secret
+                      rule: "!has(self.secretName) || self.secretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                    - fieldPath: .caSecretName
+                      message: is the name of a Secret
+                      rule: "!has(self.caSecretName) || self.caSecretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                    - fieldPath: .clientAuth
+                      message: "needs secretName or caSecretName: the operator's CA signs no certificates of clients"
+                      rule: self.clientAuth == 'None' || has(self.secretName) || has(self.caSecretName)
+                    - fieldPath: .dnsNames
+                      message: every entry is a DNS name in lower case
+                      rule: "!has(self.dnsNames) || self.dnsNames.all(n, n.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                    - fieldPath: .dnsNames
+                      message: "is for the operator's certificate, and not for that of secretName"
+                      rule: '!has(self.dnsNames) || size(self.dnsNames) == 0 || !has(self.secretName)'
+                  tolerations:
+                    description: "Tolerations of the data nodes, as in a pod."
+                    items:
+                      properties:
+                        effect:
+                          description: "The taint effect to tolerate. Default: all."
+                          maxLength: 1024
+                          type: string
+                        key:
+                          description: Name of a label or of a taint.
+                          maxLength: 1024
+                          type: string
+                        operator:
+                          description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                          maxLength: 1024
+                          type: string
+                        tolerationSeconds:
+                          description: "How long a NoExecute taint is tolerated. Default: forever."
+                          format: int64
+                          type: integer
+                        value:
+                          description: The taint value to tolerate.
+                          maxLength: 1024
+                          type: string
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  topology:
+                    default:
+                      type: Star
+                    description: The replication topology.
+                    properties:
+                      maxFanOut:
+                        description: "How many replicas a node of a Tree feeds. While a node is down, the one above it feeds its replicas as well. Default: 2."
+                        format: int32
+                        maximum: 8
+                        minimum: 1
+                        type: integer
+                      type:
+                        default: Star
+                        description: "Star: every replica follows the master. Chain: each replica follows the one before it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut replicas. Can be changed at any time; replicas are repointed without a restart."
+                        enum:
+                        - Chain
+                        - Star
+                        - Tree
+                        type: string
+                      zoneSpread:
+                        description: "Spreads the nodes evenly over zones. Preferred: where that is possible. Required: a pod waits rather than make the spread uneven. A change is a rolling update."
+                        enum:
+                        - Preferred
+                        - Required
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .maxFanOut
+                      message: only a Tree has a maxFanOut
+                      rule: '!has(self.maxFanOut) || self.type == ''Tree'''
+                  topologySpreadConstraints:
+                    description: "How the pods are spread, as in a pod. A constraint without a labelSelector selects the pods of this set. One for kubernetes.io/hostname replaces the default spread over Kubernetes nodes, and one for topology.kubernetes.io/zone replaces topology.zoneSpread. A change is a rolling update."
+                    items:
+                      properties:
+                        labelSelector:
+                          description: Selects the pods by their labels.
+                          properties:
+                            matchExpressions:
+                              description: Conditions on labels; all must hold.
+                              items:
+                                properties:
+                                  key:
+                                    description: Name of a label or of a taint.
+                                    maxLength: 1024
+                                    type: string
+                                  operator:
+                                    description: "How the key is compared with the values, such as In, NotIn, Exists or DoesNotExist."
+                                    maxLength: 1024
+                                    type: string
+                                  values:
+                                    description: The values to compare with.
+                                    items:
+                                      maxLength: 1024
+                                      type: string
+                                    maxItems: 64
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              maxItems: 64
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 1024
+                                type: string
+                              description: Labels and their values; all must hold.
+                              maxProperties: 64
+                              type: object
+                          type: object
+                        matchLabelKeys:
+                          description: Labels whose values must be those of the new pod.
+                          items:
+                            maxLength: 1024
+                            type: string
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        maxSkew:
+                          description: Maximum difference in pods between two topology domains.
+                          format: int32
+                          type: integer
+                        minDomains:
+                          description: Minimum number of topology domains.
+                          format: int32
+                          type: integer
+                        nodeAffinityPolicy:
+                          description: "Honor or Ignore: whether only nodes that match the pod count."
+                          maxLength: 1024
+                          type: string
+                        nodeTaintsPolicy:
+                          description: "Honor or Ignore: whether only nodes whose taints are tolerated count."
+                          maxLength: 1024
+                          type: string
+                        topologyKey:
+                          description: "Node label that defines a topology domain, such as kubernetes.io/hostname."
+                          maxLength: 1024
+                          type: string
+                        whenUnsatisfiable:
+                          description: "DoNotSchedule, or ScheduleAnyway."
+                          maxLength: 1024
+                          type: string
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  update:
+                    default:
+                      master: Automatic
+                      stabilizationSeconds: 1
+                    description: The pace of a rolling update.
+                    properties:
+                      master:
+                        default: Automatic
+                        description: "Automatic: the master switches over and is replaced after the replicas. Supervised: that step waits until the annotation redisreplicaset.io/approve-master-update names status.revision."
+                        enum:
+                        - Automatic
+                        - Supervised
+                        type: string
+                      maxLagBytes:
+                        description: "No node is replaced while another one is further behind the master than this. Default: being synced is enough."
+                        format: int32
+                        maximum: 1073741824
+                        minimum: 0
+                        type: integer
+                      stabilizationSeconds:
+                        default: 1
+                        description: How long all other nodes must have been ready before the next one is replaced.
+                        format: int32
+                        maximum: 3600
+                        minimum: 1
+                        type: integer
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .durability
+                  message: Quorum needs 3 replicas or more
+                  rule: self.durability == 'Async' || self.replicas >= 3
+                - fieldPath: .durability
+                  message: QuorumFsync needs persistence.enabled
+                  rule: self.durability != 'QuorumFsync' || (has(self.persistence) && self.persistence.enabled)
+                - fieldPath: .nodeSelector
+                  message: every key and value has the syntax of a label
+                  rule: "!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.nodeSelector[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                - fieldPath: .podLabels
+                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  rule: "!has(self.podLabels) || self.podLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.podLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                - fieldPath: .podAnnotations
+                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  rule: "!has(self.podAnnotations) || self.podAnnotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                - fieldPath: .hibernated
+                  message: hibernation needs persistence.enabled
+                  rule: '!self.hibernated || self.persistence.enabled'
+                - fieldPath: .hibernated
+                  message: "hibernation needs the default of shutdown-on-sigterm, which saves"
+                  rule: "!self.hibernated || !dyn(self).?config[?'shutdown-on-sigterm'].hasValue()"
+                - fieldPath: .bootstrap
+                  message: only a new set is restored
+                  rule: '!has(self.bootstrap) || has(oldSelf.bootstrap)'
+                - fieldPath: .bootstrap
+                  message: "a set begins with a backup or with a VolumeSnapshot, not with both"
+                  rule: '!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)'
+                - fieldPath: .podDisruptionBudget.maxUnavailable
+                  message: "is 1, or leaves a majority of the replicas"
+                  rule: self.podDisruptionBudget.maxUnavailable == 1 || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas
+                - fieldPath: .topologySpreadConstraints
+                  message: "each needs a topologyKey, a maxSkew of 1 or more, and whenUnsatisfiable DoNotSchedule or ScheduleAnyway"
+                  rule: "!has(self.topologySpreadConstraints) || self.topologySpreadConstraints.all(c, has(c.topologyKey) && c.topologyKey != '' && has(c.maxSkew) && c.maxSkew >= 1 && has(c.whenUnsatisfiable) && c.whenUnsatisfiable in ['DoNotSchedule', 'ScheduleAnyway'])"
+                - fieldPath: ".config['aclfile']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'aclfile'].hasValue()"
+                - fieldPath: ".config['admin-bind']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'admin-bind'].hasValue()"
+                - fieldPath: ".config['admin-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'admin-port'].hasValue()"
+                - fieldPath: ".config['appenddirname']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'appenddirname'].hasValue()"
+                - fieldPath: ".config['appendfilename']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'appendfilename'].hasValue()"
+                - fieldPath: ".config['bind']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'bind'].hasValue()"
+                - fieldPath: ".config['bind-source-addr']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'bind-source-addr'].hasValue()"
+                - fieldPath: ".config['cluster-allow-pubsubshard-when-down']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-allow-pubsubshard-when-down'].hasValue()"
+                - fieldPath: ".config['cluster-allow-reads-when-down']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-allow-reads-when-down'].hasValue()"
+                - fieldPath: ".config['cluster-allow-replica-migration']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-allow-replica-migration'].hasValue()"
+                - fieldPath: ".config['cluster-announce-bus-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-bus-port'].hasValue()"
+                - fieldPath: ".config['cluster-announce-client-ipv4']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-client-ipv4'].hasValue()"
+                - fieldPath: ".config['cluster-announce-client-ipv6']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-client-ipv6'].hasValue()"
+                - fieldPath: ".config['cluster-announce-client-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-client-port'].hasValue()"
+                - fieldPath: ".config['cluster-announce-client-tls-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-client-tls-port'].hasValue()"
+                - fieldPath: ".config['cluster-announce-hostname']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-hostname'].hasValue()"
+                - fieldPath: ".config['cluster-announce-human-nodename']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-human-nodename'].hasValue()"
+                - fieldPath: ".config['cluster-announce-ip']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-ip'].hasValue()"
+                - fieldPath: ".config['cluster-announce-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-port'].hasValue()"
+                - fieldPath: ".config['cluster-announce-tls-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-announce-tls-port'].hasValue()"
+                - fieldPath: ".config['cluster-blacklist-ttl']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-blacklist-ttl'].hasValue()"
+                - fieldPath: ".config['cluster-compatibility-sample-ratio']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-compatibility-sample-ratio'].hasValue()"
+                - fieldPath: ".config['cluster-config-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-config-file'].hasValue()"
+                - fieldPath: ".config['cluster-config-save-behavior']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-config-save-behavior'].hasValue()"
+                - fieldPath: ".config['cluster-databases']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-databases'].hasValue()"
+                - fieldPath: ".config['cluster-enabled']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-enabled'].hasValue()"
+                - fieldPath: ".config['cluster-link-sendbuf-limit']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-link-sendbuf-limit'].hasValue()"
+                - fieldPath: ".config['cluster-manual-failover-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-manual-failover-timeout'].hasValue()"
+                - fieldPath: ".config['cluster-message-gossip-perc']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-message-gossip-perc'].hasValue()"
+                - fieldPath: ".config['cluster-migration-barrier']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-migration-barrier'].hasValue()"
+                - fieldPath: ".config['cluster-node-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-node-timeout'].hasValue()"
+                - fieldPath: ".config['cluster-ping-interval']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-ping-interval'].hasValue()"
+                - fieldPath: ".config['cluster-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-port'].hasValue()"
+                - fieldPath: ".config['cluster-preferred-endpoint-type']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-preferred-endpoint-type'].hasValue()"
+                - fieldPath: ".config['cluster-replica-no-failover']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-replica-no-failover'].hasValue()"
+                - fieldPath: ".config['cluster-replica-validity-factor']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-replica-validity-factor'].hasValue()"
+                - fieldPath: ".config['cluster-require-full-coverage']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-require-full-coverage'].hasValue()"
+                - fieldPath: ".config['cluster-slave-no-failover']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slave-no-failover'].hasValue()"
+                - fieldPath: ".config['cluster-slave-validity-factor']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slave-validity-factor'].hasValue()"
+                - fieldPath: ".config['cluster-slot-migration-handoff-max-lag-bytes']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-migration-handoff-max-lag-bytes'].hasValue()"
+                - fieldPath: ".config['cluster-slot-migration-log-max-len']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-migration-log-max-len'].hasValue()"
+                - fieldPath: ".config['cluster-slot-migration-max-archived-tasks']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-migration-max-archived-tasks'].hasValue()"
+                - fieldPath: ".config['cluster-slot-migration-sync-buffer-drain-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-migration-sync-buffer-drain-timeout'].hasValue()"
+                - fieldPath: ".config['cluster-slot-migration-write-pause-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-migration-write-pause-timeout'].hasValue()"
+                - fieldPath: ".config['cluster-slot-stats-enabled']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'cluster-slot-stats-enabled'].hasValue()"
+                - fieldPath: ".config['daemonize']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'daemonize'].hasValue()"
+                - fieldPath: ".config['dbfilename']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'dbfilename'].hasValue()"
+                - fieldPath: ".config['dir']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'dir'].hasValue()"
+                - fieldPath: ".config['enable-protected-configs']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'enable-protected-configs'].hasValue()"
+                - fieldPath: ".config['exit-when-stdin-closes']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'exit-when-stdin-closes'].hasValue()"
+                - fieldPath: ".config['include']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'include'].hasValue()"
+                - fieldPath: ".config['loadmodule']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'loadmodule'].hasValue()"
+                - fieldPath: ".config['logfile']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'logfile'].hasValue()"
+                - fieldPath: ".config['masterauth']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'masterauth'].hasValue()"
+                - fieldPath: ".config['masteruser']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'masteruser'].hasValue()"
+                - fieldPath: ".config['pidfile']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'pidfile'].hasValue()"
+                - fieldPath: ".config['port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'port'].hasValue()"
+                - fieldPath: ".config['primaryauth']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'primaryauth'].hasValue()"
+                - fieldPath: ".config['primaryuser']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'primaryuser'].hasValue()"
+                - fieldPath: ".config['protected-mode']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'protected-mode'].hasValue()"
+                - fieldPath: ".config['rename-command']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'rename-command'].hasValue()"
+                - fieldPath: ".config['replica-announce-ip']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replica-announce-ip'].hasValue()"
+                - fieldPath: ".config['replica-announce-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replica-announce-port'].hasValue()"
+                - fieldPath: ".config['replica-read-only']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replica-read-only'].hasValue()"
+                - fieldPath: ".config['replicaof']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaof'].hasValue()"
+                - fieldPath: ".config['replicaset-busy-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-busy-timeout'].hasValue()"
+                - fieldPath: ".config['replicaset-detection-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-detection-timeout'].hasValue()"
+                - fieldPath: ".config['replicaset-durability']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-durability'].hasValue()"
+                - fieldPath: ".config['replicaset-id']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-id'].hasValue()"
+                - fieldPath: ".config['replicaset-isolation']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-isolation'].hasValue()"
+                - fieldPath: ".config['replicaset-isolation-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-isolation-timeout'].hasValue()"
+                - fieldPath: ".config['replicaset-master-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-master-port'].hasValue()"
+                - fieldPath: ".config['replicaset-name']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-name'].hasValue()"
+                - fieldPath: ".config['replicaset-password-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-password-file'].hasValue()"
+                - fieldPath: ".config['replicaset-profile-copy']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-profile-copy'].hasValue()"
+                - fieldPath: ".config['replicaset-profile-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-profile-file'].hasValue()"
+                - fieldPath: ".config['replicaset-proxy-persistent']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-proxy-persistent'].hasValue()"
+                - fieldPath: ".config['replicaset-quorum-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-quorum-timeout'].hasValue()"
+                - fieldPath: ".config['replicaset-sentinel-announce-master-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-sentinel-announce-master-port'].hasValue()"
+                - fieldPath: ".config['replicaset-sentinel-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-sentinel-port'].hasValue()"
+                - fieldPath: ".config['replicaset-tls']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-tls'].hasValue()"
+                - fieldPath: ".config['requirepass']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'requirepass'].hasValue()"
+                - fieldPath: ".config['sentinel']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'sentinel'].hasValue()"
+                - fieldPath: ".config['slave-announce-ip']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'slave-announce-ip'].hasValue()"
+                - fieldPath: ".config['slave-announce-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'slave-announce-port'].hasValue()"
+                - fieldPath: ".config['slave-read-only']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'slave-read-only'].hasValue()"
+                - fieldPath: ".config['slaveof']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'slaveof'].hasValue()"
+                - fieldPath: ".config['supervised']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'supervised'].hasValue()"
+                - fieldPath: ".config['syslog-enabled']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'syslog-enabled'].hasValue()"
+                - fieldPath: ".config['syslog-facility']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'syslog-facility'].hasValue()"
+                - fieldPath: ".config['syslog-ident']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'syslog-ident'].hasValue()"
+                - fieldPath: ".config['tls-auth-clients']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-auth-clients'].hasValue()"
+                - fieldPath: ".config['tls-auth-clients-user']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-auth-clients-user'].hasValue()"
+                - fieldPath: ".config['tls-auto-reload-interval']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-auto-reload-interval'].hasValue()"
+                - fieldPath: ".config['tls-ca-cert-dir']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-ca-cert-dir'].hasValue()"
+                - fieldPath: ".config['tls-ca-cert-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-ca-cert-file'].hasValue()"
+                - fieldPath: ".config['tls-cert-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-cert-file'].hasValue()"
+                - fieldPath: ".config['tls-ciphers']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-ciphers'].hasValue()"
+                - fieldPath: ".config['tls-ciphersuites']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-ciphersuites'].hasValue()"
+                - fieldPath: ".config['tls-client-cert-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-client-cert-file'].hasValue()"
+                - fieldPath: ".config['tls-client-key-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-client-key-file'].hasValue()"
+                - fieldPath: ".config['tls-client-key-file-pass']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-client-key-file-pass'].hasValue()"
+                - fieldPath: ".config['tls-cluster']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-cluster'].hasValue()"
+                - fieldPath: ".config['tls-dh-params-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-dh-params-file'].hasValue()"
+                - fieldPath: ".config['tls-key-file']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-key-file'].hasValue()"
+                - fieldPath: ".config['tls-key-file-pass']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-key-file-pass'].hasValue()"
+                - fieldPath: ".config['tls-port']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-port'].hasValue()"
+                - fieldPath: ".config['tls-prefer-server-ciphers']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-prefer-server-ciphers'].hasValue()"
+                - fieldPath: ".config['tls-protocols']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-protocols'].hasValue()"
+                - fieldPath: ".config['tls-replication']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-replication'].hasValue()"
+                - fieldPath: ".config['tls-session-cache-size']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-session-cache-size'].hasValue()"
+                - fieldPath: ".config['tls-session-cache-timeout']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-session-cache-timeout'].hasValue()"
+                - fieldPath: ".config['tls-session-caching']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'tls-session-caching'].hasValue()"
+                - fieldPath: ".config['unixsocket']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'unixsocket'].hasValue()"
+                - fieldPath: ".config['unixsocketgroup']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'unixsocketgroup'].hasValue()"
+                - fieldPath: ".config['unixsocketperm']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'unixsocketperm'].hasValue()"
+                - fieldPath: ".config['user']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'user'].hasValue()"
+                - fieldPath: .shard
+                  message: wanted no value (the operator sets it for each shard)
+                  rule: '!self.?shard.hasValue()'
+                - fieldPath: .source
+                  message: wanted no value (every shard would replicate the same keys)
+                  rule: '!self.?source.hasValue()'
+                - fieldPath: .backup
+                  message: wanted no value (separate backups of the shards would not be consistent)
+                  rule: '!self.?backup.hasValue()'
+                - fieldPath: .bootstrap
+                  message: wanted no value (every shard would restore the same keys)
+                  rule: '!self.?bootstrap.hasValue()'
+                - fieldPath: .persistence.fromVolumeSnapshot
+                  message: wanted no value (every shard would restore the same keys)
+                  rule: '!self.?persistence.?fromVolumeSnapshot.hasValue()'
+                - fieldPath: .services.masterAliases
+                  message: wanted no value (the shards cannot share the name of a Service)
+                  rule: '!self.?services.?masterAliases.hasValue()'
+                - fieldPath: .services.allNodes
+                  message: wanted no value (clients are redirected to the Service of each master)
+                  rule: '!self.?services.?allNodes.hasValue()'
+                - fieldPath: .services.type
+                  message: wanted ClusterIP (clients are redirected to addresses inside the Kubernetes cluster)
+                  rule: self.?services.?type.orValue('ClusterIP') == 'ClusterIP'
+                - fieldPath: .services.master.type
+                  message: wanted ClusterIP (clients are redirected to addresses inside the Kubernetes cluster)
+                  rule: self.?services.?master.?type.orValue('ClusterIP') == 'ClusterIP'
+                - fieldPath: .services.replicas.type
+                  message: wanted ClusterIP (clients are redirected to addresses inside the Kubernetes cluster)
+                  rule: self.?services.?replicas.?type.orValue('ClusterIP') == 'ClusterIP'
+            required:
+            - shards
+            type: object
+          status:
+            default:
+              observedGeneration: 0
+            description: The observed state and the slot assignment.
+            properties:
+              conditions:
+                description: The conditions of the set.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: When the status last changed.
+                      format: date-time
+                      type: string
+                    message:
+                      description: Human-readable explanation.
+                      maxLength: 1024
+                      type: string
+                    observedGeneration:
+                      description: The metadata.generation that this condition is based on.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: "Machine-readable reason, in CamelCase."
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                    status:
+                      description: "True, False, or Unknown."
+                      enum:
+                      - "False"
+                      - "True"
+                      - Unknown
+                      type: string
+                    type:
+                      description: Type of the condition.
+                      enum:
+                      - Accepted
+                      - BackedUp
+                      - ConfigApplied
+                      - DataLossRisk
+                      - FaultTolerant
+                      - MasterAvailable
+                      - MaxMemoryFits
+                      - MemoryAvailable
+                      - Obstructed
+                      - Paused
+                      - Progressing
+                      - QuorumMet
+                      - Ready
+                      - Reconciling
+                      - ReplicationHealthy
+                      - ResourcesRequested
+                      - Restored
+                      - SourceLinked
+                      - Stalled
+                      - StorageReady
+                      - TlsReady
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - observedGeneration
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              migrations:
+                description: The slot migrations in progress.
+                items:
+                  properties:
+                    percent:
+                      description: Percentage of the keys that have been copied.
+                      format: int32
+                      type: integer
+                    slots:
+                      description: The ranges of hash slots.
+                      maxLength: 65536
+                      type: string
+                    source:
+                      description: Index of the shard that the slots leave.
+                      format: int32
+                      type: integer
+                    stage:
+                      description: "Connecting, Copying, HandingOver or CleaningUp."
+                      maxLength: 32
+                      type: string
+                    target:
+                      description: Index of the shard that receives them.
+                      format: int32
+                      type: integer
+                  required:
+                  - slots
+                  - source
+                  - stage
+                  - target
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
+              observedGeneration:
+                description: The metadata.generation that this status is based on.
+                format: int64
+                type: integer
+              phase:
+                description: "Summary of the set's state. If several phases apply, the most urgent one."
+                enum:
+                - Blocked
+                - Creating
+                - Degraded
+                - FailingOver
+                - Hibernated
+                - Hibernating
+                - Invalid
+                - Paused
+                - Running
+                - Scaling
+                - SwitchingOver
+                - Updating
+                type: string
+              phaseReason:
+                description: One sentence that explains the phase.
+                maxLength: 1024
+                type: string
+              readyShards:
+                description: Number of shards that are ready.
+                format: int32
+                type: integer
+              selector:
+                description: "Label selector of the masters' pods, for the scale subresource."
+                maxLength: 512
+                type: string
+              servedSlots:
+                description: "Number of hash slots, out of 16384, that a master serves."
+                format: int32
+                type: integer
+              shardCount:
+                description: Number of shards that exist.
+                format: int32
+                type: integer
+              shards:
+                description: "The shards, by index."
+                items:
+                  properties:
+                    index:
+                      description: Index of the shard.
+                      format: int32
+                      type: integer
+                    master:
+                      description: Name of the data node that is its master.
+                      maxLength: 63
+                      type: string
+                    name:
+                      description: Name of its RedisReplicaSet.
+                      maxLength: 50
+                      type: string
+                    phase:
+                      description: Phase of its RedisReplicaSet.
+                      enum:
+                      - Blocked
+                      - Creating
+                      - Degraded
+                      - FailingOver
+                      - Hibernated
+                      - Hibernating
+                      - Invalid
+                      - Paused
+                      - Running
+                      - Scaling
+                      - SwitchingOver
+                      - Updating
+                      type: string
+                    slotCount:
+                      description: Number of hash slots that it owns.
+                      format: int32
+                      type: integer
+                    slots:
+                      description: The ranges of hash slots that it owns.
+                      maxLength: 65536
+                      type: string
+                  required:
+                  - index
+                  - name
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
+              slotState:
+                description: The operator's record of the slots' owners and of an open round. Do not edit it.
+                maxLength: 1048576
+                type: string
+              slotsToMove:
+                description: Number of hash slots that must still migrate.
+                format: int32
+                type: integer
+              term:
+                description: The highest term reserved so far. Each round of slot assignment uses a new term.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: "metadata.name is a DNS label of at most 46 characters that starts with a letter and does not end in -ro, -nodes, -sentinel or -s and a number"
+          rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$') && size(self.metadata.name) <= 46 && !self.metadata.name.matches('^.*-(ro|nodes|sentinel|s[0-9]+)$')"
+        - fieldPath: .spec.adopt
+          message: "differs from metadata.name, because each of the two has a Service of its name"
+          rule: '!has(self.spec.adopt) || self.spec.adopt != self.metadata.name'
+        - fieldPath: .spec.adopt
+          message: "names the first shard, and cannot be changed once that exists"
+          rule: oldSelf.?status.?shardCount.orValue(0) == 0 || self.spec.?adopt.orValue('') == oldSelf.spec.?adopt.orValue('')
+        - fieldPath: .spec.template.persistence.enabled
+          message: persistence cannot be switched on or off once the set has started
+          rule: oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled == oldSelf.spec.template.persistence.enabled
+        - fieldPath: .spec.template.auth
+          message: the Secret of the password cannot be changed once the set has started
+          rule: oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.?auth.?secretRef == oldSelf.spec.template.?auth.?secretRef
+        - fieldPath: .spec.template.replicas
+          message: "a hibernated set needs its voters to wake up: scale it down afterwards"
+          rule: oldSelf.?status.?term.orValue(0) == 0 || !oldSelf.spec.template.hibernated || self.spec.template.replicas >= oldSelf.spec.template.replicas
+        - fieldPath: .spec.template.tls
+          message: "is added or removed only with allowPlain: true, because the shards change one at a time"
+          rule: oldSelf.?status.?term.orValue(0) == 0 || has(self.spec.template.tls) == has(oldSelf.spec.template.tls) || self.spec.template.?tls.?allowPlain.orValue(false) || oldSelf.spec.template.?tls.?allowPlain.orValue(false)
+    served: true
+    storage: true
+    subresources:
+      scale:
+        labelSelectorPath: .status.selector
+        specReplicasPath: .spec.shards
+        statusReplicasPath: .status.shardCount
+      status: {}

@@ -1,0 +1,59 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.redisreplicaset.operator.api.MigrationStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.ShardStatus;
+import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.text.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/// Formats a sharded set for `kubectl rrs status`: its phase, shards and slot migrations. Pure.
+final class ShardedStatusText {
+    private static final List<String> SHARDS = List.of("SHARD", "PHASE", "MASTER", "SLOTS", "RANGES");
+    private static final List<String> MIGRATIONS = List.of("SOURCE", "TARGET", "STAGE", "COPIED", "RANGES");
+
+    private ShardedStatusText() {}
+
+    static List<String> lines(RedisShardedSet set) {
+        RedisShardedSetStatus status = set.getStatus();
+        String name = set.getMetadata().getNamespace() + "/" + set.getMetadata().getName();
+        if (status.phase() == null) {
+            return List.of(name + " has no status: no operator has reconciled it yet");
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(name + " is " + status.phase().word() + ": " + status.phaseReason());
+        addTable(lines, SHARDS, status.shards(), ShardedStatusText::row);
+        addTable(lines, MIGRATIONS, status.migrations(), migration -> row(set, migration));
+        return lines;
+    }
+
+    private static <T> void addTable(
+            List<String> lines, List<String> header, List<T> items, Function<T, List<String>> row) {
+        if (!items.isEmpty()) {
+            lines.add("");
+            lines.addAll(Table.lines(header, items.stream().map(row).toList()));
+        }
+    }
+
+    private static List<String> row(ShardStatus shard) {
+        return List.of(
+                shard.name(),
+                shard.phase() == null ? "" : shard.phase().word(),
+                Objects.toString(shard.master(), ""),
+                String.valueOf(shard.slotCount()),
+                shard.slots());
+    }
+
+    private static List<String> row(RedisShardedSet set, MigrationStatus migration) {
+        return List.of(
+                ShardSets.name(set, migration.source()),
+                ShardSets.name(set, migration.target()),
+                migration.stage(),
+                migration.percent() + " %",
+                migration.slots());
+    }
+}

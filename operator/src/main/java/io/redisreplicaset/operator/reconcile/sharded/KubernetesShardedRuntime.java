@@ -1,0 +1,137 @@
+package io.redisreplicaset.operator.reconcile.sharded;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
+import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.model.Action;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Connects the coordinator of one sharded set to Kubernetes.
+final class KubernetesShardedRuntime implements ShardedSetRuntime {
+    private final ShardedContext cluster;
+    private final OperatorEnvironment env;
+    private final SharedObjects shared;
+    private final SetJournal journal = new SetJournal();
+    private Optional<Refusal> refusal = Optional.empty();
+
+    /// The resource as last read from or written to the API server.
+    private volatile RedisShardedSet stored;
+
+    KubernetesShardedRuntime(RedisShardedSet set, ShardedContext cluster, SharedObjects shared) {
+        this.stored = set;
+        this.cluster = cluster;
+        this.env = cluster.env();
+        this.shared = shared;
+    }
+
+    /// Returns the latest resource. A cached one with another resourceVersion may be newer or older than the last
+    /// write, so the API server decides.
+    RedisShardedSet refresh(RedisShardedSet cached) {
+        String version = stored.getMetadata().getResourceVersion();
+        if (!version.equals(cached.getMetadata().getResourceVersion())) {
+            stored = OwnerChecks.requireLive(env.client(), stored);
+        }
+        return stored;
+    }
+
+    /// Sets or clears the refusal that every status shows, and that stops changes to the shards.
+    void refuse(Optional<Refusal> latest) {
+        if (!latest.equals(refusal)) {
+            latest.filter(Refusal::isInvalid).ifPresent(why -> emit(Action.emit(Reason.SPEC_REJECTED, why.message())));
+        }
+        refusal = latest;
+    }
+
+    SetJournal journal() {
+        return journal;
+    }
+
+    @Override
+    public RedisShardedSet resource() {
+        return stored;
+    }
+
+    @Override
+    public List<RuntimeShard> shards() {
+        return cluster.shards().of(stored).entrySet().stream()
+                .map(shard -> cluster.observer().apply(shard.getKey(), shard.getValue()))
+                .toList();
+    }
+
+    @Override
+    public List<String> linkPasswords() {
+        return shared.linkPassword().stream().toList();
+    }
+
+    @Override
+    public List<String> failures() {
+        return shared.failures();
+    }
+
+    @Override
+    public boolean saveStatus(RedisShardedSet read, RedisShardedSetStatus status) {
+        Instant now = env.wallClock().instant();
+        RedisShardedSetStatus next =
+                refusal.map(why -> why.describe(status, read, now)).orElse(status);
+        if (next.equals(read.getStatus())) {
+            return true;
+        }
+        try {
+            // The metadata carries the resourceVersion, which makes the update conditional.
+            stored = env.client().resource(read.withStatus(next)).updateStatus();
+            env.metrics().wrote("status");
+            return true;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                emit(Action.emit(Reason.RECONCILE_FAILED, "cannot write the status: " + PlainReason.of(refused)));
+                throw refused;
+            }
+            stored = OwnerChecks.requireLive(env.client(), read);
+            return false;
+        }
+    }
+
+    @Override
+    public void createShard(int index) {
+        requireValidSpec();
+        cluster.shards().create(stored, index);
+    }
+
+    @Override
+    public void updateShard(int index, RedisReplicaSet desired) {
+        // Pausing must always work, and copies nothing else from the template.
+        if (!desired.getSpec().paused()) {
+            requireValidSpec();
+        }
+        cluster.shards().update(stored, index, desired);
+    }
+
+    private void requireValidSpec() {
+        if (refusal.isPresent()) {
+            throw new IllegalStateException("the spec is invalid: see the condition Accepted");
+        }
+    }
+
+    @Override
+    public void deleteShard(int index, String uid) {
+        cluster.shards().delete(stored, index, uid);
+    }
+
+    @Override
+    public void emit(Action.Emit event) {
+        env.events().emit(SetReference.of(stored), event.reason(), event.message());
+        journal.add(event, env.wallClock().instant());
+    }
+}

@@ -1,0 +1,55 @@
+package io.redisreplicaset.operator.reconcile.sharded;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Problem;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.Obstacle;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Why a sharded set's spec is not applied: it is invalid, or the set cannot get its first shard. Pure.
+record Refusal(List<Problem> problems, String message) {
+
+    /// @param failures what prevents the first shard, such as a name that is taken
+    static Optional<Refusal> of(List<Problem> problems, List<String> failures) {
+        String message = problems.isEmpty() ? String.join("; ", failures) : Problem.sentences(problems);
+        return message.isEmpty() ? Optional.empty() : Optional.of(new Refusal(problems, message));
+    }
+
+    boolean isInvalid() {
+        return !problems.isEmpty();
+    }
+
+    /// Returns `status` with this refusal. Transition times come from the stored status, so that an unchanged
+    /// refusal causes no write.
+    RedisShardedSetStatus describe(RedisShardedSetStatus status, RedisShardedSet stored, Instant now) {
+        long generation = stored.getMetadata().getGeneration();
+        Obstacle.Cause cause = Obstacle.of(message).cause();
+        String reason = isInvalid() ? Reason.SPEC_REJECTED.word() : cause.reason();
+        boolean isStalled = isInvalid() || cause.isRefusal();
+        Map<ConditionType, SetCondition> latest = new EnumMap<>(ConditionType.class);
+        status.conditions().forEach(condition -> latest.put(condition.type(), condition));
+        Map.of(ConditionType.READY, false, ConditionType.STALLED, isStalled, ConditionType.RECONCILING, !isStalled)
+                .forEach((type, holds) -> latest.put(
+                        type, new SetCondition(type, ConditionStatus.of(holds), reason, message, now, generation)));
+        latest.put(
+                ConditionType.ACCEPTED,
+                isInvalid()
+                        ? ConditionReport.refused(problems, now, generation)
+                        : ConditionReport.accepted(now, generation));
+        List<SetCondition> conditions = stored.getStatus().conditions();
+        for (SetCondition condition : latest.values()) {
+            conditions = condition.replacedIn(conditions);
+        }
+        return status.withSummary(generation, isInvalid() ? Phase.INVALID : Phase.BLOCKED, message, conditions);
+    }
+}

@@ -1,0 +1,178 @@
+package io.redisreplicaset.operator.reconcile.sharded;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.redisreplicaset.operator.api.Bounds;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.ShardCreation;
+import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// Reads and writes the RedisReplicaSets of shards. A replica set is a shard only if the sharded set owns it: one
+/// that merely has a shard's name is never changed.
+record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, RedisShardedSet> cache) {
+
+    /// Returns the shards from the cache, sorted by index.
+    Map<Integer, RedisReplicaSet> of(RedisShardedSet parent) {
+        Map<Integer, RedisReplicaSet> shards = named(parent);
+        shards.values().removeIf(shard -> !shard.hasOwnerReferenceFor(parent));
+        return shards;
+    }
+
+    private Map<Integer, RedisReplicaSet> named(RedisShardedSet parent) {
+        String namespace = parent.getMetadata().getNamespace();
+        Map<Integer, RedisReplicaSet> found = new TreeMap<>();
+        IntStream.range(0, Bounds.MAX_SHARDS)
+                .forEach(index -> cache.get(new ResourceID(ShardSets.name(parent, index), namespace))
+                        .ifPresent(shard -> found.put(index, shard)));
+        return found;
+    }
+
+    /// Takes over the shards that a cluster restore or `kubectl delete --cascade=orphan` left without an owner.
+    void adoptOrphans(RedisShardedSet parent) {
+        named(parent).forEach((index, shard) -> {
+            if (Ownership.isOrphan(parent, shard) && new ShardCreation(parent, index).obstacle(shard).isEmpty()) {
+                create(parent, index);
+            }
+        });
+    }
+
+    /// Checks with uncached reads that the shard may be created or adopted.
+    ///
+    /// @return the replica set that has the shard's name, if any
+    /// @throws IllegalStateException with the reason and its remedy, if it may not
+    Optional<RedisReplicaSet> checkCreation(RedisShardedSet parent, int index) {
+        OwnerChecks.requireLive(env.client(), parent);
+        Optional<RedisReplicaSet> present =
+                Optional.ofNullable(resource(parent, index).get());
+        ShardCreation creation = new ShardCreation(parent, index);
+        Optional<String> obstacle =
+                present.isPresent() ? creation.obstacle(present.get()) : creation.obstacle(pvcs(parent, index));
+        if (obstacle.isPresent()) {
+            throw new IllegalStateException(obstacle.get());
+        }
+        return present;
+    }
+
+    private List<PersistentVolumeClaim> pvcs(RedisShardedSet parent, int index) {
+        return env.client()
+                .persistentVolumeClaims()
+                .inNamespace(parent.getMetadata().getNamespace())
+                .withLabels(Labels.selector(ShardSets.name(parent, index)))
+                .list()
+                .getItems();
+    }
+
+    /// Creates the shard's replica set, or becomes the owner of the existing one.
+    void create(RedisShardedSet parent, int index) {
+        RedisReplicaSet desired = ShardSets.set(parent, index);
+        checkCreation(parent, index)
+                .ifPresentOrElse(present -> adopt(parent, present, desired), () -> create(desired));
+    }
+
+    /// Validation is strict, because an outdated CRD would silently drop `spec.shard`.
+    private void create(RedisReplicaSet desired) {
+        remember(env.client()
+                .resource(desired)
+                .fieldValidation(FieldValidateable.Validation.STRICT)
+                .create());
+    }
+
+    /// An earlier shard keeps its spec here, and gets the template when its turn comes.
+    private void adopt(RedisShardedSet parent, RedisReplicaSet present, RedisReplicaSet desired) {
+        boolean isOwned = present.hasOwnerReferenceFor(parent);
+        Map<String, Object> fields = new HashMap<>();
+        fields.put("/metadata/resourceVersion", present.getMetadata().getResourceVersion());
+        Map<String, String> labels = new HashMap<>(present.getMetadata().getLabels());
+        labels.putAll(desired.getMetadata().getLabels());
+        fields.put("/metadata/labels", labels);
+        if (!isOwned) {
+            fields.put("/metadata/ownerReferences", Ownership.afterAdoption(parent, present));
+        }
+        if (present.getSpec().shard() == null) {
+            fields.put("/spec", desired.getSpec());
+        }
+        replace(present, fields);
+        if (!isOwned) {
+            String name = present.getMetadata().getName();
+            env.events().emit(SetReference.of(parent), Reason.SHARD_ADOPTED, "Adopted " + name);
+        }
+    }
+
+    void update(RedisShardedSet parent, int index, RedisReplicaSet desired) {
+        Optional.ofNullable(of(parent).get(index))
+                .ifPresent(present -> replace(present, Map.of("/spec", desired.getSpec())));
+    }
+
+    void annotate(RedisReplicaSet shard, String key, String value) {
+        if (!value.equals(shard.getMetadata().getAnnotations().get(key))) {
+            patch(shard, PatchType.JSON_MERGE, Map.of("metadata", Map.of("annotations", Map.of(key, value))));
+        }
+    }
+
+    /// Deletes the shard's replica set, unless it was re-created. Its PVCs follow the reclaim policy.
+    void delete(RedisShardedSet parent, int index, String uid) {
+        RedisReplicaSet live = resource(parent, index).get();
+        if (live != null && uid.equals(live.getMetadata().getUid())) {
+            resource(parent, index)
+                    .lockResourceVersion(live.getMetadata().getResourceVersion())
+                    .delete();
+            env.metrics().wrote("shard");
+        }
+    }
+
+    /// Replaces whole fields, by JSON pointer. Fails if the replica set was re-created.
+    private void replace(RedisReplicaSet shard, Map<String, ?> fields) {
+        String uid = shard.getMetadata().getUid();
+        List<Map<String, ?>> operations = new ArrayList<>();
+        operations.add(Map.of("op", "test", "path", "/metadata/uid", "value", uid));
+        fields.forEach((path, value) -> operations.add(Map.of("op", "add", "path", path, "value", value)));
+        patch(shard, PatchType.JSON, operations);
+    }
+
+    private void patch(RedisReplicaSet shard, PatchType type, Object patch) {
+        PatchContext strict = new PatchContext.Builder()
+                .withPatchType(type)
+                .withFieldValidation("Strict")
+                .build();
+        KubernetesClient client = env.client();
+        String json = client.getKubernetesSerialization().asJson(patch);
+        remember(client.resource(shard).patch(strict, json));
+    }
+
+    /// Makes a write visible to the next reconcile, which may run before the informer delivers it.
+    private void remember(RedisReplicaSet written) {
+        ResourceID id = ResourceID.fromResource(written);
+        cache.get(id)
+                .ifPresentOrElse(
+                        cached -> cache.handleRecentResourceUpdate(id, written, cached),
+                        () -> cache.handleRecentResourceCreate(id, written));
+        env.metrics().wrote("shard");
+    }
+
+    private Resource<RedisReplicaSet> resource(RedisShardedSet parent, int index) {
+        return env.client()
+                .resources(RedisReplicaSet.class)
+                .inNamespace(parent.getMetadata().getNamespace())
+                .withName(ShardSets.name(parent, index));
+    }
+}

@@ -1,0 +1,19 @@
+package io.redisreplicaset.operator.reconcile.sharded;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
+import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
+import java.util.function.BiFunction;
+
+/// The dependencies shared by all sharded sets of one operator.
+///
+/// @param services the entry Services
+/// @param observer returns what the replica set controller knows about a shard
+record ShardedContext(
+        OperatorEnvironment env,
+        ShardStore shards,
+        InformerEventSource<Service, RedisShardedSet> services,
+        BiFunction<Integer, RedisReplicaSet, RuntimeShard> observer) {}

@@ -1,0 +1,200 @@
+package io.redisreplicaset.operator.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.Pem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Sharded sets against a real API server and real data nodes. The operator has only its shipped permissions.
+final class ShardedSetIT {
+    /// Keys in the slots 5061 and 12182, which two shards divide between them.
+    private static final List<String> KEYS = List.of("bar", "foo");
+
+    /// A busy machine must not cause a failover. The isolation timeout delays each round, so it is short.
+    private static final String FAILOVER = "failover: {detectionTimeoutMillis: 30000, isolationTimeoutMillis: 200}";
+
+    private static final String PERSISTENT =
+            "{replicas: 1, tls: {}, persistence: {enabled: true, size: 1Gi}, " + FAILOVER + "}";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+
+    @BeforeAll
+    static void installCrd() {
+        CommittedCrd.applySharded(SERVER.client());
+    }
+
+    @Test
+    void a_sharded_set_keeps_its_keys_through_scaling_and_recreation(@TempDir Path disks) throws Exception {
+        try (OperatedNamespace here = open("sharded", disks, _ -> true)) {
+            OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
+            orders.create("{shards: 2, template: " + PERSISTENT + "}");
+            orders.awaitRunning(2);
+            write(orders, "first");
+            assertThat(Kubectl.of(client.getConfiguration(), "sharded", disks).run("status", "orders").printed())
+                    .containsPattern("orders-s1 +\\w+ +orders-s1-0 +8192 +8192-16383");
+            certifiesAnnouncedAddresses(orders);
+            rotatesThePassword(orders);
+            revertsAManualEdit(orders);
+            refusesAnInvalidTemplate(orders);
+            reusesThePvcsOfARemovedShard(orders);
+
+            // The new resource asks for fewer shards than the PVCs hold.
+            orders.resource().delete();
+            await().untilAsserted(() -> {
+                orders.collectGarbage();
+                assertThat(here.set().objects()).isEmpty();
+            });
+            orders.create("{shards: 1, template: " + PERSISTENT + "}");
+            orders.awaitRunning(1);
+            assertValues(orders, "second");
+        }
+    }
+
+    @Test
+    void a_set_that_predates_the_permissions_for_sharding_is_adopted_online(@TempDir Path disks) throws Exception {
+        String spec = "{replicas: 2, " + FAILOVER + "}";
+        try (OperatedNamespace here =
+                open("adopting", disks, rule -> !rule.getResources().contains("redisshardedsets"))) {
+            here.set().create(spec);
+            here.set().awaitRunning();
+            assertThat(here.call(here.set().master(), "MSET", "bar", "kept", "foo", "kept")).isEqualTo("OK");
+            String password = NodeSecret.password(here.secret("cache-auth"), "password").orElseThrow();
+            grant("adopting", _ -> true);
+
+            OperatedShardedSet clash = new OperatedShardedSet(here, "cache");
+            clash.create("shards: 1");
+            clash.awaitPhase(Phase.BLOCKED, "Service cache already exists and is not owned by this set");
+            OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
+            orders.create("{shards: 1, adopt: cache}");
+            orders.awaitPhase(Phase.BLOCKED, "spec.template.replicas: wanted 2, got 3");
+
+            try (CountingWriter writer = new CountingWriter(() -> here.call(here.set().master(), "INCR", "count"))) {
+                orders.merge("spec: {template: " + spec + "}");
+                orders.awaitRunning(1);
+                writer.assertNoneIsLost();
+            }
+            orders.scale(2);
+            orders.awaitRunning(2);
+
+            assertValues(orders, "kept");
+            assertThat(orders.callShard("cache", "GET", "foo")).startsWith("-MOVED 12182 ");
+            assertThat(orders.connection()).containsEntry("password", password);
+            assertThat(here.secret("cache-auth").hasOwnerReferenceFor(orders.resource().require())).isTrue();
+        }
+    }
+
+    private static void certifiesAnnouncedAddresses(OperatedShardedSet orders) {
+        String service = orders.all(Service.class).withName("orders-s1").require().getSpec().getClusterIP();
+        String pod = orders.all(Pod.class).withName("orders-s1-0").require().getStatus().getPodIP();
+        await().untilAsserted(() -> {
+            Credentials second = orders.credentials(1);
+            assertThat(second.leaf().getSubjectAlternativeNames())
+                    .extracting(name -> name.getLast().toString())
+                    .contains(service, pod, "orders.sharded.svc");
+            assertThat(orders.connection())
+                    .containsEntry("ca.crt", Pem.of(second.authorities()))
+                    .containsEntry("host", "orders.sharded.svc");
+        });
+    }
+
+    private static void rotatesThePassword(OperatedShardedSet orders) throws Exception {
+        orders.all(Secret.class)
+                .withName("orders-auth")
+                .edit(secret -> secret.edit().addToStringData("password", "rotated").build());
+        orders.merge("metadata: {annotations: {example.com/reread: now}}");
+        await().untilAsserted(() -> assertThat(orders.connection()).containsEntry("password", "rotated"));
+        assertValues(orders, "first");
+    }
+
+    private static void revertsAManualEdit(OperatedShardedSet orders) {
+        OperatedSet shard = orders.shard(1);
+        RedisReplicaSetSpec before = shard.set().require().getSpec();
+        shard.patch("{shard: null, config: {maxmemory-policy: allkeys-lru}}");
+        await().untilAsserted(() -> assertThat(shard.set().require().getSpec()).isEqualTo(before));
+    }
+
+    private static void refusesAnInvalidTemplate(OperatedShardedSet orders) {
+        orders.merge("spec: {template: {config: {PORT: 1}}}");
+        orders.awaitPhase(Phase.INVALID, "spec.template.config[PORT]");
+        assertThat(orders.shard(0).set().require().getSpec().config()).isEmpty();
+        orders.merge("spec: {template: {config: null}}");
+    }
+
+    private static void reusesThePvcsOfARemovedShard(OperatedShardedSet orders) throws Exception {
+        orders.scale(1);
+        orders.awaitRunning(1);
+        assertThat(orders.shard(1).set().get()).isNull();
+        assertValues(orders, "first");
+        write(orders, "second");
+        orders.collectGarbage();
+
+        orders.scale(2);
+        orders.awaitRunning(2);
+        assertValues(orders, "second");
+        assertThat(orders.callShard("orders-s1", "DBSIZE")).isEqualTo("1");
+    }
+
+    private static void write(OperatedShardedSet set, String value) throws Exception {
+        for (String key : KEYS) {
+            assertThat(set.call("SET", key, value)).isEqualTo("OK");
+        }
+    }
+
+    private static void assertValues(OperatedShardedSet set, String value) throws Exception {
+        for (String key : KEYS) {
+            assertThat(set.call("GET", key)).as(key).isEqualTo(value);
+        }
+    }
+
+    private OperatedNamespace open(String name, Path disks, Predicate<PolicyRule> granted) throws IOException {
+        return OperatedNamespace.open(client, name, disks, config -> {
+            grant(name, granted);
+            return config.withImpersonateUsername(name);
+        });
+    }
+
+    /// Gives the user `name` some of the operator's shipped permissions in the namespace `name`.
+    private void grant(String name, Predicate<PolicyRule> granted) {
+        String shipped = new CommittedFile("config/rbac/operator.yaml").text();
+        ClusterRole role = (ClusterRole) client.resourceList(shipped).items().getFirst();
+        client.resource(new RoleBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(name)
+                        .endMetadata()
+                        .withRules(role.getRules().stream().filter(granted).toList())
+                        .build())
+                .serverSideApply();
+        client.resource("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: %1$s, namespace: %1$s}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: %1$s}]
+                """.formatted(name)).serverSideApply();
+    }
+}

@@ -1,0 +1,143 @@
+package io.redisreplicaset.operator.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Problem;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SpecRules;
+import io.redisreplicaset.operator.api.SpecYaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The shards' replica sets: what they are built from, when they get a new template, and what they may start on.
+final class ShardSetsTest {
+    private static final String VOLUMES = "persistence: {enabled: true, size: 1Gi}";
+    private static final RedisShardedSet ORIGINAL = parent("replicas: 3");
+    private static final RedisShardedSet CHANGED = parent("replicas: 5");
+
+    private final Map<Integer, RedisReplicaSet> shards = new HashMap<>(Map.of(
+            0, shard(ORIGINAL, 0, Phase.RUNNING),
+            1, shard(ORIGINAL, 1, Phase.RUNNING),
+            2, shard(ORIGINAL, 2, Phase.RUNNING)));
+
+    @Test
+    void a_template_reaches_the_next_shard_only_when_the_previous_one_runs_it() {
+        assertThat(ShardRollout.next(ORIGINAL, shards, false)).isEmpty();
+        assertThat(ShardRollout.next(CHANGED, shards, true)).isEmpty();
+        for (int index = 0; index < 3; index++) {
+            assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(index);
+            RedisReplicaSet updated = shard(CHANGED, index, Phase.RUNNING);
+            shards.put(index, updated.withSpec(updated.getSpec(), 2));
+            assertThat(ShardRollout.next(CHANGED, shards, false)).as("with an outdated status").isEmpty();
+            shards.put(index, shard(CHANGED, index, Phase.UPDATING));
+            assertThat(ShardRollout.next(CHANGED, shards, false)).isEmpty();
+            shards.put(index, updated);
+        }
+        assertThat(ShardRollout.outdated(CHANGED, shards)).isEmpty();
+    }
+
+    @Test
+    void an_unhealthy_shard_gets_the_template_first() {
+        shards.put(2, shard(ORIGINAL, 2, Phase.DEGRADED));
+
+        assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(2);
+    }
+
+    @Test
+    void pausing_reaches_all_shards_at_once_without_the_rest_of_the_template() {
+        assertThat(ShardRollout.next(parent("replicas: 5, paused: true"), shards, true).values())
+                .hasSize(3)
+                .allMatch(shard -> shard.getSpec().paused() && shard.getSpec().replicas() == 3);
+    }
+
+    @Test
+    void hibernation_waits_for_migrations_and_then_reaches_all_shards() {
+        assertThat(ShardRollout.next(parent("hibernated: true"), shards, true)).isEmpty();
+        assertThat(ShardRollout.next(parent("hibernated: true"), shards, false)).hasSize(3);
+    }
+
+    @Test
+    void the_entry_service_and_the_network_policy_select_the_masters_of_other_shards() {
+        Pod master = SampleObjectsTest.pod(shard(ORIGINAL, 1, Phase.RUNNING), 0, NodeRole.MASTER, "image");
+        Map<String, String> labels = master.getMetadata().getLabels();
+        NetworkPolicy policy = SetNetworkPolicy.policy(
+                shard(parent("networkPolicy: {clientPodLabels: {app: shop}}"), 0, Phase.RUNNING), Optional.empty());
+
+        assertThat(labels).containsAllEntriesOf(NodeServices.entry(ORIGINAL).getSpec().getSelector());
+        assertThat(policy.getSpec().getIngress().getFirst().getFrom())
+                .anySatisfy(peer -> assertThat(labels).containsAllEntriesOf(peer.getPodSelector().getMatchLabels()));
+    }
+
+    @Test
+    void a_shard_with_the_users_certificate_is_announced_by_name() {
+        List<String> ips = List.of("10.0.0.7");
+
+        assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {}"), 1), ips)).contains("10.0.0.7");
+        assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {secretName: mine}"), 1), ips))
+                .contains("orders-s1.shop.svc");
+    }
+
+    @Test
+    void a_shard_takes_over_neither_an_unrelated_set_nor_its_pvcs() {
+        RedisReplicaSet unrelated = SpecYaml.set("orders-s1", VOLUMES);
+        ShardCreation creation = new ShardCreation(ORIGINAL, 1);
+
+        assertThat(creation.obstacle(unrelated).orElseThrow()).contains("is not owned by this set");
+        assertThat(creation.obstacle(pvcs(unrelated)).orElseThrow()).contains("data-orders-s1-0");
+    }
+
+    @Test
+    void a_shard_continues_with_its_orphaned_set_or_its_pvcs() {
+        RedisReplicaSet orphan = shard(ORIGINAL, 1, Phase.DEGRADED);
+        orphan.getMetadata().setOwnerReferences(List.of());
+        ShardCreation creation = new ShardCreation(CHANGED, 1);
+
+        assertThat(creation.obstacle(orphan)).isEmpty();
+        assertThat(creation.obstacle(pvcs(orphan))).isEmpty();
+    }
+
+    @Test
+    void only_a_running_set_is_adopted_and_only_by_the_operator() {
+        RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 1, adopt: cache}");
+        RedisReplicaSet cache = SpecYaml.set("cache", "{}");
+        RedisReplicaSet adopted = ShardSets.set(parent, 0);
+        ShardCreation creation = new ShardCreation(parent, 0);
+
+        assertThat(creation.obstacle(List.of()).orElseThrow()).startsWith("spec.adopt");
+        assertThat(creation.obstacle(cache).orElseThrow()).contains("only while it is Running");
+        assertThat(SpecRules.problems(adopted, cache.getSpec())).isEmpty();
+        assertThat(SpecRules.problems(cache.withSpec(adopted.getSpec(), 2), cache.getSpec()))
+                .extracting(Problem::field)
+                .containsExactly("spec.shard");
+    }
+
+    private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {
+        return List.of(NodeVolumes.pvc(set, 0).orElseThrow());
+    }
+
+    private static RedisShardedSet parent(String fields) {
+        return SpecYaml.shardedSet("orders", "{shards: 3, template: {" + VOLUMES + ", " + fields + "}}");
+    }
+
+    private static RedisReplicaSet shard(RedisShardedSet parent, int index, Phase phase) {
+        RedisReplicaSet shard = ShardSets.set(parent, index);
+        shard.getMetadata().setUid("shard-" + index);
+        shard.getMetadata().setGeneration(1L);
+        shard.setStatus(RedisReplicaSetStatus.empty().toBuilder()
+                .observedGeneration(1)
+                .phase(phase)
+                .updatedReplicas(shard.getSpec().replicas())
+                .build());
+        return shard;
+    }
+}
