@@ -15,3 +15,4 @@ resources:
   - restored.yaml
   - supervised.yaml
   - persistent.yaml
+  - sharded.yaml

@@ -2,6 +2,8 @@
 
 const CARD = {width: 236, minHeight: 138, buttons: 32, gapX: 28, gapY: 40};
 const CLIENTS = {height: 28, gap: 24};
+const SLOT_COUNT = 16384;
+const GOLDEN_ANGLE = 137.5;
 const RETRY_MILLIS = 3000;
 const MEMORY_PERCENT = {warn: 80, bad: 95};
 
@@ -230,29 +232,91 @@ function stage({stage, sentence}) {
   return element('div', stage, element('dt', '', stage), element('dd', '', sentence));
 }
 
+// ---------------------------------------------------------------- shards, slots and migrations
+
+// Steps of the golden angle keep the hues of neighbouring shards apart, however many there are.
+function hued(index, made) {
+  made.classList.add('hued');
+  made.style.setProperty('--hue', 250 + index * GOLDEN_ANGLE);
+  return made;
+}
+
+function slotBars(ranges, index, className, title) {
+  return ranges.split(',').filter(Boolean).map(range => {
+    const [first, last = first] = range.split('-').map(Number);
+    const bar = hued(index, element('span', className));
+    bar.style.left = `${100 * first / SLOT_COUNT}%`;
+    bar.style.width = `${100 * (last - first + 1) / SLOT_COUNT}%`;
+    bar.title = `${range}: ${title}`;
+    return bar;
+  });
+}
+
+function shardCard({id, index, name, phase, slots, slotCount}, currentId) {
+  const card = element('a', 'shard',
+      element('div', 'head', element('h3', '', name), element('span', `pill ${phaseTone(phase)}`, phase)),
+      element('p', 'note', slots ? `${count(slotCount)} slots: ${slots.replaceAll(',', ', ')}` : 'no slots'));
+  card.href = `#${id}`;
+  card.ariaCurrent = id === currentId ? 'page' : null;
+  return hued(index, card);
+}
+
+function migration({source, target, slots, stage, percent}) {
+  const copied = element('div', '');
+  copied.style.width = `${percent}%`;
+  return hued(target, element('li', '',
+      element('div', 'title',
+          element('b', '', `shard ${source} → shard ${target}`),
+          element('span', 'note', `slots ${slots}`),
+          element('span', '', `${stage}, ${percent} % copied`)),
+      element('div', 'gauge', copied)));
+}
+
+function drawSharded({id, phase, phaseReason, entrance, servedSlots, shards, migrations, events}, currentId) {
+  setText(byId('sharded-name'), id);
+  setText(byId('sharded-phase'), phase);
+  byId('sharded-phase').className = `pill ${phaseTone(phase)}`;
+  setText(byId('sharded-reason'), phaseReason);
+  setText(byId('sharded-facts'),
+      `${count(servedSlots)} of ${count(SLOT_COUNT)} slots served · cluster clients at ${entrance}`);
+  fill(byId('slots'), [shards, migrations], () => [
+    ...shards.flatMap(({slots, index, name}) => slotBars(slots, index, '', name)),
+    ...migrations.flatMap(({slots, target}) => slotBars(slots, target, 'moving', `migrating to shard ${target}`)),
+  ]);
+  fill(byId('shards'), [shards, currentId], () => shards.map(shard => shardCard(shard, currentId)));
+  fill(byId('migrations'), migrations, all => all.map(migration));
+  fill(byId('sharded-events'), events, all => all.map(event));
+}
+
 // ---------------------------------------------------------------- the page
 
-function draw({sets, set, controls, stages}) {
-  byId('nothing').hidden = Boolean(set);
+function draw({sets, set, sharded, controls, stages}) {
+  const current = sharded ?? set;
+  byId('nothing').hidden = Boolean(current);
+  byId('sharded').hidden = !sharded;
   byId('set').hidden = !set;
-  fill(byId('sets'), [sets, set?.id], () => sets.map(({id, phase}) => {
+  fill(byId('sets'), [sets, current?.id], () => sets.map(({id, phase}) => {
     const link = element('a', phaseTone(phase), id);
     link.href = `#${id}`;
     link.title = phase;
-    link.ariaCurrent = id === set.id ? 'page' : null;
+    link.ariaCurrent = id === current.id ? 'page' : null;
     return link;
   }));
+  if (sharded) {
+    drawSharded(sharded, set?.id);
+  }
   if (!set) {
     return;
   }
-  document.title = `${set.id}: ${set.phase}`;
+  document.title = `${current.id}: ${current.phase}`;
   setText(byId('name'), set.id);
   setText(byId('phase'), set.phase);
   byId('phase').className = `pill ${phaseTone(set.phase)}`;
   setText(byId('phase-reason'), set.phaseReason);
   setText(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
   byId('hint').hidden = !controls;
-  setText(byId('load'), `while sleep 0.1; do redis-cli -p ${set.entrance.replace('port ', '')} incr counter; done`);
+  const command = sharded ? '-c incr counter:$RANDOM' : 'incr counter';
+  setText(byId('load'), `while sleep 0.1; do redis-cli -p ${current.entrance.replace('port ', '')} ${command}; done`);
   drawTree(set, controls);
   byId('no-failover').hidden = set.failovers.length > 0;
   fill(byId('failovers'), set.failovers, all => all.map(failover));

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 
@@ -13,6 +14,9 @@ interface Display {
 
     /// Shows the current state of the replica set. Called often; prints only if something changed.
     void show(RedisReplicaSet set, List<String> nodeLines);
+
+    /// The same for a sharded set.
+    void show(RedisShardedSet set, List<String> shardLines);
 
     /// Prints a one-line message from `rrs local` itself.
     void printLine(String line);

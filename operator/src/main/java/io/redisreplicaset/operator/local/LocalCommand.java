@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The `rrs local FILE` subcommand: runs a replica set as local processes, without Kubernetes.
+/// The `rrs local FILE` subcommand: runs a replica set or a sharded set as local processes, without Kubernetes.
 @Command(
         name = "local",
         mixinStandardHelpOptions = true,
@@ -23,12 +23,13 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "The nodes stop when this command exits. Their data stays in --dir for the next run.",
-            "To change the running set, for example its replicas or topology, edit and save FILE."
+            "To change the running set, for example its replicas or topology, edit and save FILE.",
+            "For a RedisShardedSet, cluster clients connect to --port, and shard n adds 200 * (n + 1) to each port."
         })
 public final class LocalCommand implements Callable<Integer> {
     private static final int REFUSED = 1;
 
-    @Parameters(paramLabel = "FILE", description = "A RedisReplicaSet, as for kubectl apply.")
+    @Parameters(paramLabel = "FILE", description = "A RedisReplicaSet or RedisShardedSet, as for kubectl apply.")
     private Path file = Path.of("");
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Directory for data and logs. Default: ${DEFAULT-VALUE}")

@@ -17,6 +17,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,19 +32,23 @@ import org.jspecify.annotations.Nullable;
 /// <dir>/<set>/<node>/        a node's data directory
 /// <dir>/<set>/<node>.log     a node's log
 /// ```
+///
+/// The directory of a sharded set has one such directory for each shard, and the password of all of them.
 final class LocalDirectory implements AutoCloseable {
     private static final int MAX_PID_CHARS = 20;
 
     private final Path directory;
     private final FileChannel lockFile;
     private final boolean isNew;
+    private final Path passwordFile;
     private final String password;
 
-    private LocalDirectory(Path directory, FileChannel lockFile) throws IOException {
+    private LocalDirectory(Path directory, FileChannel lockFile, Path passwordFile) throws IOException {
         this.directory = directory;
         this.lockFile = lockFile;
         this.isNew = isUntouched(directory);
-        this.password = readOrGenerate(passwordFile());
+        this.passwordFile = passwordFile;
+        this.password = readOrGenerate(passwordFile);
     }
 
     /// Whether no node directory contains files. Empty volumes mounted for the nodes still count as unused.
@@ -81,6 +87,30 @@ final class LocalDirectory implements AutoCloseable {
     /// @throws LocalRunException if the directory is not writable, or is locked by another process
     static LocalDirectory open(Path parent, String setName) throws LocalRunException {
         Path directory = parent.resolve(setName).toAbsolutePath().normalize();
+        return lock(directory, directory.resolve("password"));
+    }
+
+    /// Like [#open], for a shard of the sharded set in this directory.
+    LocalDirectory openShard(String shardName) throws LocalRunException {
+        return lock(directory.resolve(shardName), passwordFile);
+    }
+
+    boolean hasShard(String shardName) {
+        return Files.isDirectory(directory.resolve(shardName));
+    }
+
+    /// Deletes a shard's directory. It is moved away first, so that a crash cannot leave part of a shard behind.
+    synchronized void deleteShard(String shardName) throws IOException {
+        Path trash = Files.createDirectories(directory.resolve(".deleted"));
+        Files.move(directory.resolve(shardName), trash.resolve(UUID.randomUUID().toString()));
+        try (Stream<Path> files = Files.walk(trash)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static LocalDirectory lock(Path directory, Path passwordFile) throws LocalRunException {
         try {
             Files.createDirectories(directory);
             FileChannel lockFile = FileChannel.open(
@@ -97,7 +127,7 @@ final class LocalDirectory implements AutoCloseable {
             lockFile.truncate(0);
             lockFile.write(
                     ByteBuffer.wrap((ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
-            return new LocalDirectory(directory, lockFile);
+            return new LocalDirectory(directory, lockFile, passwordFile);
         } catch (IOException unusable) {
             throw new LocalRunException(
                     "the directory " + directory + " cannot be used: " + reason(unusable)
@@ -135,6 +165,18 @@ final class LocalDirectory implements AutoCloseable {
         return directory.resolve("state.json");
     }
 
+    Path shardedStateFile() {
+        return directory.resolve("sharded-state.json");
+    }
+
+    /// Refuses a directory that has the state file of the other kind of set, whose data would be ignored.
+    void requireAbsent(Path stateFile, String kind) throws LocalRunException {
+        if (Files.exists(stateFile)) {
+            throw new LocalRunException(directory + " holds the data of a " + kind
+                    + ": change metadata.name, or choose another directory with --dir");
+        }
+    }
+
     /// Whether no node has run here yet.
     boolean isNew() {
         return isNew;
@@ -145,7 +187,7 @@ final class LocalDirectory implements AutoCloseable {
     }
 
     Path passwordFile() {
-        return directory.resolve("password");
+        return passwordFile;
     }
 
     String password() {

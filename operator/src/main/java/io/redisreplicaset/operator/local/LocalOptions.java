@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 
 /// The options of `rrs local`. All ports are on the loopback address.
 ///
-/// @param file the `RedisReplicaSet` manifest, reloaded whenever it changes
+/// @param file the manifest, reloaded whenever it changes
 /// @param directory the data directory
 /// @param masterPort routes to the master
 /// @param replicaPort routes to the replicas
@@ -32,6 +32,16 @@ public record LocalOptions(
     /// The offset from a node's Redis port to a second port, on which the node forwards clients to the current
     /// master. Connections to [#masterPort] go to this second port of the master.
     static final int MASTER_PORT_OFFSET = 25;
+
+    /// The distance between the ports of consecutive shards. It exceeds the range that one replica set uses.
+    static final int SHARD_OFFSET = 200;
+
+    /// Returns the options of one shard. They depend only on its index, so its announced port survives restarts.
+    LocalOptions ofShard(int index) {
+        int shift = SHARD_OFFSET * (index + 1);
+        return new LocalOptions(
+                file, directory, masterPort + shift, replicaPort + shift, firstNodePort + shift, pagePort, nodeProgram);
+    }
 
     int nodePort(int ordinal) {
         return firstNodePort + ordinal;

@@ -25,6 +25,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /// master without an error. Connections to a former target are closed, unless that node proxies them to the next
 /// master. The traffic is not parsed.
 final class LocalServiceProxy implements AutoCloseable {
+    /// How long a new client connection waits for a target. Long enough to detect and replace a frozen master.
+    static final Duration TARGET_TIMEOUT = Duration.ofSeconds(5);
+
     /// The retry delay after a node refuses a connection. This happens when the node has died and the routing has
     /// not been updated yet.
     private static final Duration RETRY = Duration.ofMillis(20);

@@ -45,9 +45,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The runtime for a replica set whose data nodes are local processes. Thread-safe.
 final class LocalSet implements SetRuntime {
@@ -60,7 +62,7 @@ final class LocalSet implements SetRuntime {
     private final LocalDirectory directory;
     private final StateFile state;
     private final InstantSource clock;
-    private final Consumer<Action.Emit> events;
+    private final Owner owner;
     private final Proxies proxies;
     private final ProfileFile profile;
     private final RuntimeConfigSync profiles;
@@ -87,6 +89,12 @@ final class LocalSet implements SetRuntime {
     /// The proxies for the master port and the replica port, which route by role label.
     record Proxies(LocalServiceProxy master, LocalServiceProxy replicas) {}
 
+    /// What a replica set gets from the run, or a shard from its sharded set.
+    ///
+    /// @param onChange called when the view or the status may have changed
+    /// @param setCount how many replica sets share the machine's memory
+    record Owner(Consumer<Action.Emit> events, Runnable onChange, IntSupplier setCount) {}
+
     /// Adds the progress of configuration changes and of `spec.source` to a status. [#advanceChanges] sets this
     /// function, and `report` applies it.
     private UnaryOperator<RedisReplicaSetStatus> describeChanges = UnaryOperator.identity();
@@ -98,7 +106,7 @@ final class LocalSet implements SetRuntime {
             StateFile state,
             InstantSource clock,
             Proxies proxies,
-            Consumer<Action.Emit> events) {
+            Owner owner) {
         this.options = options;
         this.set = set;
         this.restart = RestartRequest.on(set).orElse("");
@@ -106,7 +114,7 @@ final class LocalSet implements SetRuntime {
         this.state = state;
         this.clock = clock;
         this.proxies = proxies;
-        this.events = events;
+        this.owner = owner;
         this.profile = new ProfileFile(directory.profileFile(), () -> this.set.getSpec(), clock.instant());
         this.profiles = new RuntimeConfigSync(this, profile, clock);
         this.source = new LocalSource(this, clock);
@@ -135,10 +143,11 @@ final class LocalSet implements SetRuntime {
     RedisReplicaSet resource() {
         RedisReplicaSet shown = new RedisReplicaSet();
         State now = state.state();
-        shown.setMetadata(set.getMetadata());
+        RedisReplicaSet wanted = set;
+        shown.setMetadata(wanted.getMetadata());
         shown.getMetadata().setUid(now.setId());
         shown.getMetadata().setCreationTimestamp(now.createdAt().toString());
-        shown.setSpec(set.getSpec());
+        shown.setSpec(wanted.getSpec());
         shown.setStatus(now.status());
         return shown;
     }
@@ -196,8 +205,9 @@ final class LocalSet implements SetRuntime {
         return new DashboardSet(setName(), "port " + options.masterPort(), resource(), view, journal);
     }
 
-    Optional<String> label(String node) {
-        return Optional.ofNullable(nodes.get(node)).flatMap(this::role).map(NodeRole::word);
+    /// The processes that have the master's role label.
+    Stream<NodeProcess> masters() {
+        return processes().stream().filter(node -> role(node).equals(Optional.of(NodeRole.MASTER)));
     }
 
     private Optional<NodeRole> role(NodeProcess node) {
@@ -290,6 +300,7 @@ final class LocalSet implements SetRuntime {
     private void replaceStatus(State now, RedisReplicaSetStatus next) {
         if (!next.equals(now.status())) {
             boolean _ = state.replace(now.version(), next);
+            owner.onChange().run();
         }
     }
 
@@ -436,7 +447,7 @@ final class LocalSet implements SetRuntime {
     private long memoryOfNode() {
         long machine =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        return machine / MEMORY_PART / Math.max(1, set.getSpec().replicas());
+        return machine / MEMORY_PART / owner.setCount().getAsInt() / Math.max(1, set.getSpec().replicas());
     }
 
     @Override
@@ -451,7 +462,12 @@ final class LocalSet implements SetRuntime {
     @Override
     public void emit(Action.Emit event) {
         journal.add(event, clock.instant());
-        events.accept(event);
+        owner.events().accept(event);
+    }
+
+    @Override
+    public void viewChanged() {
+        owner.onChange().run();
     }
 
     @Override

@@ -1,12 +1,11 @@
 package io.redisreplicaset.operator.local;
 
-import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.NodeConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Shuts a local replica set down gracefully, so that no write is lost and all nodes restart with the same data.
 ///
@@ -18,40 +17,31 @@ final class LocalStop {
     private static final Duration GRACE = Duration.ofSeconds(12);
     private static final Duration COMMAND = Duration.ofMillis(500);
 
-    private final LocalSet local;
-    private final Display display;
+    private LocalStop() {}
 
-    LocalStop(LocalSet local, Display display) {
-        this.local = local;
-        this.display = display;
-    }
-
-    void stop() throws InterruptedException {
-        local.createNoMore();
-        List<NodeProcess> nodes = local.processes();
-        display.end();
-        display.printLine("Stopping " + nodes.size() + " nodes");
-        clearPeers(nodes);
-        end(nodes.stream().filter(this::isMaster).toList());
+    /// Stops the replica sets in parallel, and waits until all their nodes have exited.
+    static void stop(List<LocalSet> sets, Consumer<String> progress) throws InterruptedException {
+        sets.forEach(LocalSet::createNoMore);
+        List<NodeProcess> nodes =
+                sets.stream().flatMap(set -> set.processes().stream()).toList();
+        progress.accept("Stopping " + nodes.size() + " nodes");
+        clearPeers(sets);
+        end(sets.stream().flatMap(LocalSet::masters).toList());
         end(nodes);
-        display.printLine("All nodes have stopped");
+        progress.accept("All nodes have stopped");
     }
 
-    private boolean isMaster(NodeProcess node) {
-        return local.label(node.command().name()).equals(Optional.of(NodeRole.MASTER.word()));
-    }
-
-    private void clearPeers(List<NodeProcess> nodes) throws InterruptedException {
+    private static void clearPeers(List<LocalSet> sets) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
-        for (NodeProcess node : nodes) {
-            threads.add(Thread.ofVirtual().start(() -> clearPeers(node)));
+        for (LocalSet set : sets) {
+            set.processes().forEach(node -> threads.add(Thread.ofVirtual().start(() -> clearPeers(set, node))));
         }
         for (Thread thread : threads) {
             thread.join();
         }
     }
 
-    private void clearPeers(NodeProcess node) {
+    private static void clearPeers(LocalSet local, NodeProcess node) {
         try (NodeConnection connection =
                 NodeConnection.open(LocalSet.HOST, node.command().port(), local.password(), COMMAND)) {
             connection.call(COMMAND, List.of("REPLICASET", "PEERS", local.setId()));

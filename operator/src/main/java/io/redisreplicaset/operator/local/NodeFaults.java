@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /// Fault injection behind the dashboard's buttons. The coordinator is not notified, and must detect each fault itself.
 ///
@@ -24,17 +25,25 @@ final class NodeFaults implements Controls, AutoCloseable {
 
     private record CutOff(NodePartition cut, AtomicReference<String> ownView) implements Fault {}
 
-    private final LocalSet local;
+    private record Target(LocalSet set, NodeProcess supervisor) {}
+
+    private final Supplier<List<LocalSet>> sets;
     private final Map<ProcessHandle, Fault> faults = new ConcurrentHashMap<>();
     private boolean isClosed;
 
-    NodeFaults(LocalSet local) {
-        this.local = local;
+    NodeFaults(Supplier<List<LocalSet>> sets) {
+        this.sets = sets;
+    }
+
+    private Optional<Target> find(String node) {
+        return sets.get().stream()
+                .flatMap(set -> set.process(node).map(process -> new Target(set, process)).stream())
+                .findFirst();
     }
 
     @Override
     public Panel panel(String node) {
-        return local.process(node).flatMap(NodeProcess::handle).map(this::panel).orElse(Panel.NONE);
+        return find(node).flatMap(target -> target.supervisor.handle()).map(this::panel).orElse(Panel.NONE);
     }
 
     private Panel panel(ProcessHandle process) {
@@ -50,8 +59,8 @@ final class NodeFaults implements Controls, AutoCloseable {
 
     @Override
     public synchronized void press(String node, Button button) throws Refused {
-        NodeProcess supervisor = local.process(node).orElseThrow(() -> new Refused("there is no node " + node));
-        Optional<ProcessHandle> process = supervisor.handle().filter(_ -> !isClosed);
+        Target target = find(node).orElseThrow(() -> new Refused("there is no node " + node));
+        Optional<ProcessHandle> process = target.supervisor.handle().filter(_ -> !isClosed);
         if (process.isEmpty() || !panel(process.get()).buttons().contains(button)) {
             throw new Refused(button.word() + " is not possible for " + node + " at the moment");
         }
@@ -60,7 +69,7 @@ final class NodeFaults implements Controls, AutoCloseable {
                 case KILL -> process.get().destroyForcibly();
                 case FREEZE ->
                     begin(process.get(), new Frozen(new Freezer(process.get().pid())));
-                case CUT_OFF -> cutOff(process.get(), local.partitionOf(supervisor));
+                case CUT_OFF -> cutOff(process.get(), target.set.partitionOf(target.supervisor));
                 case THAW, RECONNECT -> end(process.get());
             }
         } catch (IOException failed) {

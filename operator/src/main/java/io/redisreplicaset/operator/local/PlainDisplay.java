@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
@@ -23,6 +24,7 @@ final class PlainDisplay implements Display {
     private final ZoneId zone;
     private List<Object> lastRow = List.of();
     private List<List<Object>> lastNodes = List.of();
+    private List<String> lastDetails = List.of();
     private boolean hasHeader;
     private boolean headerHasSource;
 
@@ -58,6 +60,22 @@ final class PlainDisplay implements Display {
         }
         if (isStable(set)) {
             showNodes(set.getStatus(), nodeLines);
+        }
+    }
+
+    @Override
+    public synchronized void show(RedisShardedSet set, List<String> shardLines) {
+        List<String> lines = ShardColumns.set(set);
+        List<Object> row = List.of(lines.getLast());
+        if (!row.equals(lastRow)) {
+            lastRow = row;
+            print(hasHeader ? List.of(lines.getLast()) : lines);
+            hasHeader = true;
+        }
+        List<String> details = set.getStatus().phase() == Phase.RUNNING ? shardLines : ShardColumns.migrations(set);
+        if (details.size() > 1 && !details.equals(lastDetails)) {
+            lastDetails = details;
+            print(details.stream().map(line -> "  " + line).toList());
         }
     }
 

@@ -1,55 +1,56 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.coordinator.MonotonicClock;
-import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.topology.model.Action;
-import io.redisreplicaset.operator.topology.model.ClusterView;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.UUID;
+import java.time.InstantSource;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The reconcile thread of local mode. It runs on each wakeup or timer, and skips a paused replica set.
+/// The reconcile thread of one replica set or sharded set in local mode. It runs on each wakeup or timer.
 final class ReconcileLoop {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
-    private static final Duration WHILE_PAUSED = Duration.ofSeconds(60);
 
-    private final LocalSet local;
-    private final MonotonicClock clock;
+    /// One reconcile, which returns when the next is due.
+    interface Step {
+        Instant run() throws InterruptedException;
+    }
+
+    private final Step step;
+    private final Consumer<Action.Emit> events;
+    private final InstantSource clock;
     private final Semaphore wakes = new Semaphore(0);
-    private final SetCoordinator coordinator;
     private final Thread thread;
+
     private String lastFailure = "";
     private volatile boolean isStopped;
     private volatile @Nullable RuntimeException failure;
 
-    ReconcileLoop(LocalSet local, MonotonicClock clock) {
-        this.local = local;
+    ReconcileLoop(Step step, Consumer<Action.Emit> events, InstantSource clock) {
+        this.step = step;
+        this.events = events;
         this.clock = clock;
-        String id = "local-" + ProcessHandle.current().pid() + "-"
-                + UUID.randomUUID().toString().substring(0, 8);
-        this.coordinator = new SetCoordinator(id, local, clock, wakes::release);
-        this.thread = Thread.ofVirtual().name("settler").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("reconcile").unstarted(this::run);
     }
 
     void start() {
-        local.whenChanged(coordinator::signalChange);
         thread.start();
     }
 
-    /// Returns the state of the replica set as the failover logic last observed it.
-    Optional<ClusterView> latestView() {
-        return coordinator.latestView();
+    void wake() {
+        wakes.release();
     }
 
-    /// Returns the unexpected exception that killed the reconcile thread; empty while the thread runs.
-    Optional<RuntimeException> failure() {
-        return Optional.ofNullable(failure);
+    /// Rethrows the unexpected exception that killed the reconcile thread, if any.
+    void checkAlive() {
+        RuntimeException bug = failure;
+        if (bug != null) {
+            throw bug;
+        }
     }
 
     private void run() {
@@ -75,11 +76,7 @@ final class ReconcileLoop {
 
     private Instant reconcile() throws InterruptedException {
         try {
-            if (local.isPaused()) {
-                local.reportPaused();
-                return clock.instant().plus(WHILE_PAUSED);
-            }
-            Instant next = local.nextReconcile(coordinator.reconcile());
+            Instant next = step.run();
             lastFailure = "";
             return next;
         } catch (UncheckedIOException failed) {
@@ -91,15 +88,14 @@ final class ReconcileLoop {
     /// Emits a failure event, unless it repeats the previous one.
     private void emitFailure(String failure) {
         if (!failure.equals(lastFailure)) {
-            local.emit(Action.emit(Reason.RECONCILE_FAILED, failure));
+            events.accept(Action.emit(Reason.RECONCILE_FAILED, failure));
         }
         lastFailure = failure;
     }
 
-    /// Stops the reconcile thread, even during a failover, and waits for it to exit.
+    /// Stops the reconcile thread after the current step, and waits for it to exit.
     void stop() throws InterruptedException {
         isStopped = true;
-        coordinator.close();
         wakes.release();
         thread.join();
     }

@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.local;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redisreplicaset.operator.api.Manifest;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.SpecRules;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.failure.PlainReason;
-import io.redisreplicaset.operator.resource.IntentReader;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
@@ -26,7 +26,7 @@ final class SpecFile {
     private List<String> lastLeftOut = List.of();
     private Content validated = new Content("", true);
     private Content lastSeen = validated;
-    private @Nullable RedisReplicaSet accepted;
+    private @Nullable HasMetadata accepted;
     private long generation;
 
     /// The result of one read of the manifest.
@@ -46,7 +46,7 @@ final class SpecFile {
         record Same() implements Reading {}
 
         /// The manifest has changed and is valid.
-        record Applied(RedisReplicaSet set) implements Reading {}
+        record Applied(HasMetadata set) implements Reading {}
 
         /// The manifest is invalid or unreadable; the previous spec stays in effect.
         record Refused(String why) implements Reading {}
@@ -55,9 +55,9 @@ final class SpecFile {
     /// Reads the manifest at startup, without waiting for a second identical read.
     ///
     /// @throws LocalRunException if the file is missing or invalid
-    RedisReplicaSet first() throws LocalRunException {
+    HasMetadata first() throws LocalRunException {
         return switch (validate(content())) {
-            case Reading.Applied(RedisReplicaSet set) -> set;
+            case Reading.Applied(HasMetadata set) -> set;
             case Reading.Refused(String why) -> throw new LocalRunException(why);
             case Reading.Same() -> throw new IllegalStateException("the first reading is always a new one");
         };
@@ -95,33 +95,18 @@ final class SpecFile {
         return switch (Manifest.read(content.text(), leftOut::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case Manifest.Sharded _ -> new Reading.Refused(file + ": wanted a RedisReplicaSet, got a RedisShardedSet");
-            case Manifest.Accepted(RedisReplicaSet set) -> validate(set, leftOut);
+            case Manifest.Sharded(RedisShardedSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
+            case Manifest.Accepted(RedisReplicaSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
         };
     }
 
-    private Reading validate(RedisReplicaSet set, List<String> leftOut) {
-        RedisReplicaSet before = accepted;
-        List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
-        if (set.getSpec().tls() != null) {
-            problems.add(new Problem("spec.tls", "no value (rrs local does not support Secrets)", "TLS settings"));
-        }
-        String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
-        if (snapshot != null) {
-            problems.add(new Problem(
-                    "spec.persistence.fromVolumeSnapshot",
-                    "no value (rrs local does not support VolumeSnapshots)",
-                    snapshot));
-        }
-        if (set.getSpec().backup() != null) {
-            problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));
-        }
-        if (set.getSpec().bootstrap() != null) {
-            problems.add(new Problem("spec.bootstrap", "no value (rrs local does not support backups)", "a backup"));
-        }
-        LocalSource.problem(set.getSpec()).ifPresent(problems::add);
+    private Reading accept(HasMetadata set, List<Problem> ofSpec, List<String> leftOut) {
+        HasMetadata before = accepted;
+        List<Problem> problems = new ArrayList<>(ofSpec);
         if (before != null) {
-            problems.addAll(SpecRules.problems(set, before.getSpec()));
+            if (!before.getKind().equals(set.getKind())) {
+                problems.add(new Problem("kind", before.getKind() + " (a running set keeps its kind)", set.getKind()));
+            }
             String name = before.getMetadata().getName();
             if (!name.equals(set.getMetadata().getName())) {
                 problems.add(new Problem(
@@ -135,14 +120,14 @@ final class SpecFile {
         }
         set.getMetadata().setGeneration(++generation);
         accepted = set;
-        reportLeftOut(leftOut);
+        reportLeftOut(leftOut, set.getKind());
         return new Reading.Applied(set);
     }
 
-    private void reportLeftOut(List<String> leftOut) {
+    private void reportLeftOut(List<String> leftOut, String kind) {
         if (!leftOut.isEmpty() && !leftOut.equals(lastLeftOut)) {
             notices.accept(
-                    file + ": left out " + String.join(", ", leftOut) + " (rrs local runs only the RedisReplicaSet)");
+                    file + ": left out " + String.join(", ", leftOut) + " (rrs local runs only the " + kind + ")");
         }
         lastLeftOut = leftOut;
     }

@@ -27,4 +27,22 @@ final class StartupBanner {
                 "Ctrl-C stops the set and keeps its data.",
                 "");
     }
+
+    static List<String> ofShardedSet(LocalOptions options, String name, Path directory, String page) {
+        int port = options.masterPort();
+        return List.of(
+                "Sharded set " + name + ": cluster clients connect to port " + port + ". The shards' masters are at "
+                        + options.ofShard(0).masterPort() + ", " + options.ofShard(1).masterPort() + " and so on.",
+                "Data and logs: " + directory,
+                "",
+                "Open " + page + " to watch the slots, and to kill, freeze or cut off a node.",
+                "",
+                "Try, in another terminal:",
+                "  redis-cli -c -p " + port + " set greeting hello",
+                "  redis-cli -p " + port + " cluster nodes",
+                "  redis-cli --cluster check " + LocalSet.HOST + ":" + port,
+                "Change `shards` in " + options.file() + " while it runs, and the slots migrate online.",
+                "Ctrl-C stops the set and keeps its data.",
+                "");
+    }
 }

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.Reason.Severity;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.local.TerminalSize.Size;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.PrintStream;
@@ -65,15 +66,23 @@ final class TerminalDisplay implements Display {
 
     @Override
     public synchronized void show(RedisReplicaSet set, List<String> nodeLines) {
+        showTables(List.of(SetColumns.set(set, clock.instant()), nodeLines));
+    }
+
+    @Override
+    public synchronized void show(RedisShardedSet set, List<String> shardLines) {
+        showTables(List.of(ShardColumns.set(set), shardLines, ShardColumns.migrations(set)));
+    }
+
+    /// Shows the tables that have a row below their header.
+    private void showTables(List<List<String>> tables) {
         List<Line> lines = new ArrayList<>();
-        List<String> setLines = SetColumns.set(set, clock.instant());
-        lines.add(new Line("", ""));
-        lines.add(new Line(BOLD, setLines.getFirst()));
-        lines.add(new Line("", setLines.getLast()));
-        if (nodeLines.size() > 1) {
-            lines.add(new Line("", ""));
-            lines.add(new Line(BOLD, nodeLines.getFirst()));
-            nodeLines.stream().skip(1).forEach(line -> lines.add(new Line("", line)));
+        for (List<String> rows : tables) {
+            if (rows.size() > 1) {
+                lines.add(new Line("", ""));
+                lines.add(new Line(BOLD, rows.getFirst()));
+                rows.stream().skip(1).forEach(row -> lines.add(new Line("", row)));
+            }
         }
         table = lines;
         draw(List.of());

@@ -18,8 +18,11 @@
 /// |---|---|
 /// | [LocalCommand], [LocalOptions] | `rrs local FILE`; its options |
 /// | `LocalRun`, `LocalStop` | the lifecycle of one run; graceful shutdown |
+/// | `LocalWorkload`, `ReplicaSetWorkload`, `ShardedWorkload` | what a run runs: a replica set, or a sharded set |
+/// | `LocalShardedSet`, `LocalShard` | the runtime of a sharded set; one shard in it |
 /// | `LocalSet`, `ReconcileLoop` | the coordinator's runtime; the reconcile thread |
 /// | `SpecFile`, `StateFile` | the user's manifest, reloaded on change; the persisted status |
+/// | `LocalRules`, `JsonFile` | what local mode refuses in a manifest; durable writes of a status |
 /// | `LocalDirectory`, `LocalPorts` | the locked data directory; port checks |
 /// | [LocalRunException] | an error that the user can fix |
 /// | `NodeProcess`, `RestartBackoff` | supervises one data node; its restart backoff |
@@ -27,7 +30,7 @@
 /// | `LocalServiceProxy` | a TCP proxy that acts as a Service |
 /// | `Display`, `PlainDisplay`, `TerminalDisplay` | console output; line by line; as a live table |
 /// | `StartupBanner`, `EventLine` | the startup banner; event formatting |
-/// | `SetColumns`, `TerminalSize` | `kubectl`-style tables; the terminal's dimensions |
+/// | `SetColumns`, `ShardColumns`, `TerminalSize` | `kubectl`-style tables; the terminal's dimensions |
 /// | `LocalPage`, `NodeFaults` | the dashboard's port; its fault-injection buttons |
 /// | `Freezer`, `NodePartition` | suspends a process; simulates a network partition |
 /// | `ProfileFile` | the runtime configuration file |

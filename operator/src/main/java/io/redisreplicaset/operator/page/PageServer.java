@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,7 +56,14 @@ public final class PageServer implements AutoCloseable {
     private record File(String name, String type) {}
 
     /// The payload of one server-sent event.
-    record Frame(List<Listed> sets, @Nullable SetDto set, boolean controls, List<Legend> stages) {}
+    ///
+    /// @param sharded the sharded set that was asked for, or of which `set` is a shard
+    record Frame(
+            List<Listed> sets,
+            @Nullable SetDto set,
+            @Nullable ShardedSetDto sharded,
+            boolean controls,
+            List<Legend> stages) {}
 
     record Listed(String id, String phase) {}
 
@@ -147,18 +153,11 @@ public final class PageServer implements AutoCloseable {
     }
 
     static Frame frame(DashboardSource source, String wanted) {
-        List<DashboardSet> sets = source.sets().get().stream()
-                .sorted(Comparator.comparing(DashboardSet::id))
-                .toList();
-        Optional<DashboardSet> chosen = sets.stream()
-                .filter(set -> set.id().equals(wanted))
-                .findFirst()
-                .or(() -> sets.stream().findFirst());
+        Selection selection = Selection.of(source, wanted);
         return new Frame(
-                sets.stream()
-                        .map(set -> new Listed(set.id(), SetDto.phaseOf(set)))
-                        .toList(),
-                chosen.map(set -> SetDto.of(set, source.controls())).orElse(null),
+                selection.listed(),
+                selection.set().map(set -> SetDto.of(set, source.controls())).orElse(null),
+                selection.sharded().map(ShardedSetDto::of).orElse(null),
                 source.controls().isPresent(),
                 Arrays.stream(Stage.values())
                         .map(stage -> new Legend(stage.word(), stage.sentence()))

@@ -116,7 +116,7 @@ record SetDto(
                 line.totalMillis());
     }
 
-    private static Event event(SetJournal.Entry entry) {
+    static Event event(SetJournal.Entry entry) {
         boolean isWarning = entry.reason().severity() == Reason.Severity.WARNING;
         return new Event(entry.at().toEpochMilli(), entry.reason().word(), isWarning, entry.message());
     }

@@ -19,6 +19,8 @@
 /// | [DashboardShardedSet] | one sharded set in it |
 /// | [SetJournal] | the recent events and failovers of a replica set |
 /// | `SetDto`, `NodeDto` | the JSON form of a replica set and of a data node |
+/// | `ShardedSetDto` | the JSON form of a sharded set |
+/// | `Selection` | which sets a browser sees |
 /// | `LagGauge` | estimates replication lag from offsets sampled at different times |
 /// | [Controls], [Button] | fault injection on a data node |
 @NullMarked

@@ -68,7 +68,7 @@ final class ShardLifecycle {
     /// Work that waits for a shard that is down does not count, because the new template may be that shard's fix.
     private static boolean isResharding(ShardedSetSnapshot set, ShardingStep step) {
         return step.activity() == ShardingStep.Activity.MIGRATING
-                || (step.activity() == ShardingStep.Activity.ASSIGNING && set.haveAllReported())
+                || (step.activity() == ShardingStep.Activity.ASSIGNING && set.haveAllMembersReported())
                 || set.reports().anyMatch(report -> report.running().isPresent());
     }
 

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingMachine;
+import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.ShardingStep;
 import io.redisreplicaset.operator.sharding.ShardingView;
 import io.redisreplicaset.operator.sharding.SlotRanges;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShardedSetCoordinator implements AutoCloseable {
     /// How long a new coordinator waits for its first information about every shard. Without this wait, a restart of
     /// the operator would report an outage and push a map without masters.
-    static final Duration FIRST_ANSWERS = Duration.ofSeconds(5);
+    private static final Duration FIRST_ANSWERS = Duration.ofSeconds(5);
 
     private static final Duration ROUND_POLL = Duration.ofMillis(100);
     private static final Duration MIGRATION_POLL = Duration.ofMillis(250);
@@ -50,6 +51,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     private final ShardingMachine machine = new ShardingMachine();
     private final ShardMapBuilder maps = new ShardMapBuilder();
 
+    private long lastTerm;
+    private String lastMalformedState = "";
     private Instant firstAnswersDeadline;
     private Instant statusCurrentAt = Instant.MIN;
     private volatile @Nullable ShardingView lastView;
@@ -86,13 +89,35 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         RedisShardedSet resource = runtime.resource();
         List<RuntimeShard> shards = runtime.shards();
         Instant now = clock.instant();
+        ShardingState state = readState(resource.getStatus().slotState());
+        if (state.term() < lastTerm) {
+            // The status was lost or restored. Only reports that are newer than this reading can show how far.
+            links.clear();
+            firstAnswersDeadline = now.plus(FIRST_ANSWERS);
+        }
+        lastTerm = state.term();
         links.sync(shards);
         if (now.isBefore(firstAnswersDeadline) && !hasFirstAnswers(shards)) {
             links.send(Optional.empty(), Map.of());
             return firstAnswersDeadline;
         }
         firstAnswersDeadline = Instant.MIN;
-        return advance(new ShardedSetSnapshot(resource, shards, links.masterReplies(), runtime::intent, now));
+        return advance(new ShardedSetSnapshot(resource, state, shards, links.masterReplies(), runtime::intent, now));
+    }
+
+    /// Treats a malformed state as a lost one, which a round rebuilds from the shards' records.
+    private ShardingState readState(String text) {
+        try {
+            return ShardingState.parse(text);
+        } catch (IllegalArgumentException malformed) {
+            if (!text.equals(lastMalformedState)) {
+                runtime.emit(Action.emit(
+                        Reason.RECONCILE_FAILED,
+                        "status.slotState is malformed, and is rebuilt from the shards: " + malformed.getMessage()));
+            }
+            lastMalformedState = text;
+            return ShardingState.EMPTY;
+        }
     }
 
     private boolean hasFirstAnswers(List<RuntimeShard> shards) {
@@ -139,7 +164,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         }
         return switch (step.activity()) {
             case BALANCED -> SlotLinks.RESYNC_INTERVAL;
-            case ASSIGNING -> set.haveAllReported() ? ROUND_POLL : WAITING_POLL;
+            case ASSIGNING -> set.haveAllMembersReported() ? ROUND_POLL : WAITING_POLL;
             case MIGRATING -> MIGRATION_POLL;
             case WAITING, SUSPENDED, BLOCKED -> WAITING_POLL;
         };

@@ -34,6 +34,7 @@ final class ShardedSetSnapshot {
     /// @param adjust the platform's changes to the intent
     ShardedSetSnapshot(
             RedisShardedSet resource,
+            ShardingState state,
             List<RuntimeShard> existing,
             Map<Integer, SlotLink.Reply> replies,
             UnaryOperator<ShardingIntent> adjust,
@@ -47,7 +48,6 @@ final class ShardedSetSnapshot {
         updating = shards.stream()
                 .filter(shard -> outdated.contains(shard.index()) || (shard.isUpdating() && !shard.isDeleting()))
                 .toList();
-        ShardingState state = ShardingState.parse(resource.getStatus().slotState());
         isAdopting = resource.getSpec().adopt() != null && isEnteringClusterMode(state);
         Map<Integer, ObservedShard> observed = new HashMap<>();
         for (RuntimeShard shard : shards) {
@@ -120,8 +120,11 @@ final class ShardedSetSnapshot {
         return view.shards().values().stream().flatMap(shard -> shard.report().stream());
     }
 
-    boolean haveAllReported() {
-        return reports().count() == view.shardsToRun().size();
+    boolean haveAllMembersReported() {
+        return reports()
+                .map(report -> report.record().shard())
+                .collect(Collectors.toSet())
+                .containsAll(view.state().members());
     }
 
     /// Counts the slots that a master serves right now, according to its own confirmed record.

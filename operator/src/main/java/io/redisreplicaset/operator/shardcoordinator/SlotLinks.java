@@ -119,6 +119,11 @@ final class SlotLinks implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
+        clear();
+    }
+
+    /// Drops all links with their cached reports. The next [#sync] opens new ones.
+    synchronized void clear() {
         links.values().forEach(SlotLink::close);
         links.clear();
         masters.clear();

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A runtime whose data nodes exist but have no address yet, so none can be polled.
-class FakeRuntime implements SetRuntime {
+public class FakeRuntime implements SetRuntime {
     final MemoryStore store = new MemoryStore();
     final List<String> emittedEvents = new CopyOnWriteArrayList<>();
     final List<String> done = new CopyOnWriteArrayList<>();

@@ -42,7 +42,7 @@ final class SampleObjectsTest {
     static Stream<Path> samples() throws IOException {
         try (Stream<Path> files = Files.list(CommittedFile.repository().resolve("config/samples"))) {
             List<Path> found = files.filter(Files::isRegularFile)
-                    .filter(file -> !file.endsWith("kustomization.yaml"))
+                    .filter(file -> !file.endsWith("kustomization.yaml") && !file.endsWith("sharded.yaml"))
                     .sorted()
                     .toList();
             assertThat(found).hasSizeGreaterThanOrEqualTo(4);

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +23,11 @@ final class RecordingDisplay implements Display {
     @Override
     public void show(RedisReplicaSet set, List<String> nodeLines) {
         printed.addAll(nodeLines);
+    }
+
+    @Override
+    public void show(RedisShardedSet set, List<String> shardLines) {
+        printed.addAll(shardLines);
     }
 
     @Override

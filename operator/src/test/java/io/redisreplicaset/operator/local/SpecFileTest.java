@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.local.SpecFile.Reading;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class SpecFileTest {
     void the_first_reading_is_the_set_with_its_defaults() throws LocalRunException, IOException {
         save(spec(3, ""));
 
-        RedisReplicaSet set = file().first();
+        RedisReplicaSet set = (RedisReplicaSet) file().first();
 
         assertThat(set.getMetadata().getName()).isEqualTo("cache");
         assertThat(set.getSpec().replicas()).isEqualTo(3);
@@ -246,7 +247,7 @@ final class SpecFileTest {
 
     private static RedisReplicaSet applied(SpecFile file) {
         return switch (file.read()) {
-            case Reading.Applied(RedisReplicaSet set) -> set;
+            case Reading.Applied(HasMetadata set) -> (RedisReplicaSet) set;
             case Reading.Same _, Reading.Refused _ -> throw new AssertionError("it was not applied");
         };
     }

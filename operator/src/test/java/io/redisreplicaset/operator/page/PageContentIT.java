@@ -2,10 +2,12 @@ package io.redisreplicaset.operator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.topology.SetFixture;
 import io.redisreplicaset.operator.topology.model.Action;
@@ -47,6 +49,36 @@ final class PageContentIT {
                     .isEmpty();
             assertThat(browser.text(".placement").lines())
                     .containsExactly("ip-10-0-12-34.eu-central-1.compute.internal · eu-central-1a", "worker-2");
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    @Test
+    void it_shows_shards_slots_and_migrations(@TempDir Path directory) throws IOException {
+        Browser.assumeInstalled();
+        RedisShardedSet resource = new KubernetesSerialization().unmarshal("""
+            metadata: {name: catalog}
+            status:
+              phase: Scaling
+              phaseReason: migrating 2731 slots from shard 1 to shard 2
+              servedSlots: 16384
+              shards:
+                - {index: 0, name: cache, phase: Degraded, slots: 0-5461, slotCount: 5462}
+                - {index: 1, name: catalog-s1, phase: Running, slots: 8192-16383, slotCount: 8192}
+                - {index: 2, name: catalog-s2, phase: Running, slots: 5462-8191, slotCount: 2730}
+              migrations: [{source: 1, target: 2, slots: 13653-16383, stage: Copying, percent: 40}]
+            """, RedisShardedSet.class);
+        var sharded = new DashboardShardedSet("shop/", "Service catalog", resource, new SetJournal());
+        try (PageServer server = new PageServer(0, () -> Instant.EPOCH);
+                Browser browser = Browser.start(directory, 1280, 900)) {
+            server.show(new DashboardSource(() -> List.of(set()), () -> List.of(sharded), Optional.empty()));
+            browser.open(server.address());
+
+            browser.awaitText("#migrations", "shard 1 → shard 2", "Copying, 40 % copied");
+            browser.screenshot(CommittedFile.repository().resolve("operator/target/page-shards.png"));
+            assertThat(browser.text("#sets")).isEqualTo("shop/catalog");
+            assertThat(browser.text(".shard[aria-current]")).contains("cache", "5,462 slots: 0-5461");
+            assertThat(browser.text("#name")).isEqualTo("shop/cache");
             assertThat(browser.errors()).isEmpty();
         }
     }

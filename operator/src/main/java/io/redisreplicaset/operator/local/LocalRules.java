@@ -1,0 +1,73 @@
+package io.redisreplicaset.operator.local;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redisreplicaset.operator.api.Problem;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.ShardedSetRules;
+import io.redisreplicaset.operator.api.SpecRules;
+import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.resource.IntentReader;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Validates what a manifest's schema cannot: changes to a running set, and features that need Kubernetes. Pure.
+final class LocalRules {
+    private LocalRules() {}
+
+    /// Returns the validation errors of a replica set.
+    ///
+    /// @param running the last accepted manifest; null at startup
+    static List<Problem> problems(RedisReplicaSet set, @Nullable HasMetadata running) {
+        List<Problem> problems = unsupported(set);
+        if (set.getSpec().shard() != null) {
+            problems.add(new Problem("spec.shard", "no value (run its RedisShardedSet instead)", "a shard"));
+        }
+        if (running instanceof RedisReplicaSet before) {
+            problems.addAll(SpecRules.problems(set, before.getSpec()));
+        }
+        return problems;
+    }
+
+    static List<Problem> problems(RedisShardedSet set, @Nullable HasMetadata running) {
+        Set<Problem> problems = new LinkedHashSet<>();
+        String adopt = set.getSpec().adopt();
+        if (adopt != null) {
+            problems.add(new Problem("spec.adopt", "no value (rrs local does not support adoption)", adopt));
+        }
+        for (int index = 0; index < set.getSpec().shards(); index++) {
+            RedisReplicaSet shard = ShardSets.set(set, index);
+            shard.getMetadata().setAnnotations(LocalShard.annotations(set, index));
+            unsupported(shard).forEach(problem -> problems.add(ShardedSetRules.inTemplate(problem)));
+        }
+        if (running instanceof RedisShardedSet before) {
+            problems.addAll(ShardedSetRules.problems(set, before.getSpec()));
+        }
+        return List.copyOf(problems);
+    }
+
+    private static List<Problem> unsupported(RedisReplicaSet set) {
+        List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
+        if (set.getSpec().tls() != null) {
+            problems.add(new Problem("spec.tls", "no value (rrs local does not support Secrets)", "TLS settings"));
+        }
+        String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
+        if (snapshot != null) {
+            problems.add(new Problem(
+                    "spec.persistence.fromVolumeSnapshot",
+                    "no value (rrs local does not support VolumeSnapshots)",
+                    snapshot));
+        }
+        if (set.getSpec().backup() != null) {
+            problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));
+        }
+        if (set.getSpec().bootstrap() != null) {
+            problems.add(new Problem("spec.bootstrap", "no value (rrs local does not support backups)", "a backup"));
+        }
+        LocalSource.problem(set.getSpec()).ifPresent(problems::add);
+        return problems;
+    }
+}

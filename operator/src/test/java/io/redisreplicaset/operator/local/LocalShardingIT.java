@@ -1,0 +1,100 @@
+package io.redisreplicaset.operator.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.UnixSignal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.RedisClusterClient;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/// Runs `rrs local` on a sharded set with one data node per shard.
+final class LocalShardingIT {
+    private static final int KEYS = 500;
+
+    @Test
+    void it_scales_out_and_in_under_writes_and_resumes_after_a_kill(@TempDir Path directory) throws Exception {
+        int port = FreePorts.findConsecutive(4 * LocalOptions.SHARD_OFFSET);
+        Map<String, String> acknowledged = new HashMap<>();
+        RunningSet.save(directory, spec(2));
+        RunningSet first = RunningSet.startOn(directory, port);
+        try {
+            first.awaitPrinted("2 shards serve all slots");
+            scaleUnderWrites(first, 3, acknowledged);
+            scaleUnderWrites(first, 2, acknowledged);
+            assertThat(first.dataDirectory().resolve("cache-s2")).doesNotExist();
+            assertThat(first.nodePids()).hasSize(2);
+            UnixSignal.KILL.to(first.pid());
+        } finally {
+            first.stop();
+        }
+        await().atMost(RunningSet.TIMEOUT).until(() -> FreePorts.areFree(port, 4 * LocalOptions.SHARD_OFFSET));
+
+        // Shard 1 is no longer in the file, but must run until its slots have migrated.
+        RunningSet.save(directory, spec(1));
+        RunningSet second = RunningSet.startOn(directory, port);
+        try {
+            second.awaitPrinted("1 shard serves all slots");
+            try (RedisClusterClient client = connect(second)) {
+                acknowledged.forEach((key, value) -> assertThat(client.get(key)).as(key).isEqualTo(value));
+            }
+        } finally {
+            second.stop();
+        }
+    }
+
+    private static void scaleUnderWrites(RunningSet set, int shards, Map<String, String> acknowledged)
+            throws IOException {
+        try (RedisClusterClient client = connect(set)) {
+            write(client, KEYS, acknowledged);
+            set.skipOutput();
+            set.save(spec(shards));
+            set.awaitThat(shards + " shards", () -> {
+                write(client, KEYS / 20, acknowledged);
+                return set.hasPrinted(shards + " shards serve all slots");
+            });
+        }
+    }
+
+    private static void write(RedisClusterClient client, int keys, Map<String, String> acknowledged) {
+        for (int i = 0; i < keys; i++) {
+            String value = String.valueOf(acknowledged.size());
+            try {
+                assertThat(client.set("key:" + value, value)).isEqualTo("OK");
+                acknowledged.put("key:" + value, value);
+            } catch (JedisDataException refused) {
+                // A handover can outlast a request's wait on a starved machine.
+                assertThat(refused).hasMessageStartingWith("TRYAGAIN");
+            }
+        }
+    }
+
+    private static RedisClusterClient connect(RunningSet set) {
+        return RedisClusterClient.builder()
+                .nodes(Set.of(new HostAndPort(LocalSet.HOST, set.port())))
+                .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
+                .maxTotalRetriesDuration(Duration.ofSeconds(20))
+                .build();
+    }
+
+    private static String spec(int shards) {
+        return """
+            apiVersion: redisreplicaset.io/v1alpha1
+            kind: RedisShardedSet
+            metadata: {name: cache}
+            spec:
+              shards: %d
+              template: {replicas: 1, failover: {detectionTimeoutMillis: 5000}}
+            """.formatted(shards);
+    }
+}

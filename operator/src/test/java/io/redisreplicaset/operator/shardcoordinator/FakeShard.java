@@ -1,0 +1,119 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.coordinator.FakeRuntime;
+import io.redisreplicaset.operator.sim.FaultlessShards;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import io.redisreplicaset.operator.topology.SetFixture;
+import io.redisreplicaset.operator.topology.model.Address;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/// A shard of three simulated data nodes, as its own coordinator would show it.
+final class FakeShard extends FakeRuntime {
+    static final int NODES = 3;
+
+    final int index;
+    final RedisReplicaSet resource;
+    final SetFixture fixture = SetFixture.running(NODES);
+
+    /// The routing map of each data node, by ordinal.
+    final Map<Integer, String> maps = new HashMap<>();
+
+    /// The ordinals of the data nodes that report their status, but fail slot commands.
+    final Set<Integer> failing = new HashSet<>();
+
+    private final FaultlessShards masters;
+
+    FakeShard(int index, RedisReplicaSet resource, FaultlessShards masters) {
+        this.index = index;
+        this.resource = resource;
+        this.masters = masters;
+        for (int ordinal = 0; ordinal < NODES; ordinal++) {
+            fixture.node(ordinal).shard = OptionalInt.of(index);
+        }
+        masters.promote(index, 1, false);
+        report(Phase.RUNNING);
+    }
+
+    /// Writes the replica set's status for its current generation.
+    void report(Phase phase) {
+        long generation = resource.getMetadata().getGeneration();
+        ConditionStatus ready = ConditionStatus.of(phase == Phase.RUNNING);
+        resource.setStatus(resource.getStatus().toBuilder()
+                .observedGeneration(generation)
+                .phase(phase)
+                .phaseReason("it is " + phase.word())
+                .replicas(NODES)
+                .updatedReplicas(NODES)
+                .condition(new SetCondition(ConditionType.READY, ready, phase.word(), "", Instant.EPOCH, generation))
+                .build());
+    }
+
+    /// Promotes node 1 in epoch 2. The stored failover state still names node 0.
+    void failOver(boolean isProven) {
+        fixture.with(0, NodeFixture::silent).with(1, node -> node.asMasterOf(2, fixture.groupOf(0, 1, 2)));
+        masters.promote(index, 2, isProven);
+    }
+
+    void restart(int ordinal) {
+        fixture.node(ordinal).runId += "-again";
+        maps.remove(ordinal);
+    }
+
+    RuntimeShard describe() {
+        return new RuntimeShard(
+                index,
+                resource,
+                Optional.of(new Address("192.0.2." + index, 6379)),
+                "",
+                Optional.of(new RuntimeShard.Monitor(fixture.view(), this)));
+    }
+
+    SlotChannel channel(int ordinal) {
+        return new SlotChannel() {
+            @Override
+            public Map<String, String> call(List<String> words) throws IOException {
+                connect(ordinal);
+                if (!words.getFirst().equals("REPORT")) {
+                    masters.execute(index, words);
+                }
+                return reply(ordinal);
+            }
+
+            @Override
+            public Map<String, String> pushMap(String text) throws IOException {
+                connect(ordinal);
+                maps.put(ordinal, text);
+                return reply(ordinal);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private void connect(int ordinal) throws IOException {
+        if (failing.contains(ordinal)) {
+            throw new IOException("Connection refused");
+        }
+    }
+
+    private Map<String, String> reply(int ordinal) {
+        String map = maps.get(ordinal);
+        String id = map == null ? "" : map.substring("id ".length(), map.indexOf('\n'));
+        return fixture.node(ordinal).role == NodeRole.MASTER ? masters.report(index, id) : Map.of("map", id);
+    }
+}

@@ -1,0 +1,242 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.MigrationStatus;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.sim.FaultlessShards;
+import io.redisreplicaset.operator.topology.NodeFixture;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+final class ShardedSetCoordinatorTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(10);
+
+    @Test
+    void it_creates_64_shards_and_scales_them_in_and_out() {
+        FakeShardedSet set = FakeShardedSet.running(64);
+        assertBalanced(set, 64);
+
+        for (int shards : List.of(32, 64)) {
+            set.apply("shards: " + shards);
+            assertThat(set.status.phase()).isEqualTo(Phase.SCALING);
+            set.runUntil(Phase.RUNNING);
+            assertBalanced(set, shards);
+        }
+
+        assertThat(Collections.frequency(set.events, Reason.MIGRATION_COMPLETED)).isEqualTo(64);
+        assertThat(Collections.frequency(set.events, Reason.SHARD_DELETED)).isEqualTo(32);
+        assertThat(set.events).allMatch(reason -> reason.severity() == Reason.Severity.NORMAL);
+    }
+
+    @Test
+    void a_new_master_reaches_the_nodes_of_64_shards_without_a_timer_although_one_node_hangs() {
+        FakeShardedSet set = FakeShardedSet.running(64);
+        set.hangsNextExchange = true;
+        set.shard(0).restart(2);
+        set.signalChange();
+
+        set.shard(40).failOver(true);
+        set.signalChange();
+
+        long informed = set.maps().stream()
+                .filter(map -> map.contains("master 40 disk-1 "))
+                .count();
+        assertThat(informed).as("all but the dead master and the hanging node").isEqualTo(64 * FakeShard.NODES - 2);
+    }
+
+    @Test
+    void a_restarted_node_gets_the_map_at_once() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.exchanges = 0;
+
+        set.shard(1).restart(2);
+        set.signalChange();
+
+        assertBalanced(set, 2);
+        assertThat(set.exchanges).isOne();
+    }
+
+    @Test
+    void at_rest_it_only_polls_each_node_once_per_resync_and_a_restart_writes_nothing() {
+        FakeShardedSet set = FakeShardedSet.running(4);
+        set.statusWrites = 0;
+        set.events.clear();
+        set.restartOperator();
+        set.exchanges = 0;
+        set.reconciles = 0;
+
+        set.run(SlotLinks.RESYNC_INTERVAL.multipliedBy(10));
+
+        assertThat(set.reconciles).isEqualTo(10);
+        assertThat(set.exchanges).isEqualTo(10 * 4 * FakeShard.NODES);
+        assertThat(set.statusWrites).isZero();
+        assertThat(set.events).isEmpty();
+    }
+
+    @Test
+    void a_silent_master_ends_readiness_before_its_own_status_says_so() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+
+        set.shard(1).fixture.with(0, NodeFixture::silent);
+        set.signalChange();
+
+        assertThat(set.status.phase()).isEqualTo(Phase.DEGRADED);
+        assertThat(set.status.phaseReason()).startsWith("8192 slots are not served");
+        assertThat(set.trueConditions()).doesNotContain(ConditionType.READY, ConditionType.MASTER_AVAILABLE);
+        assertThat(set.maps()).allMatch(map -> map.contains("8192-16383:1:"));
+    }
+
+    @Test
+    void after_an_unproven_election_the_slots_are_unserved_until_a_round_despite_conflicts() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.conflicts = 5;
+
+        set.shard(1).failOver(false);
+        set.signalChange();
+
+        assertThat(set.status.servedSlots()).isEqualTo(8192);
+        set.runUntil(Phase.RUNNING);
+        assertThat(set.status.term()).isEqualTo(2);
+    }
+
+    @Test
+    void it_recovers_from_a_deleted_shard_and_from_a_lost_status() {
+        FakeShardedSet set = FakeShardedSet.running(4);
+
+        set.shards.remove(2);
+        set.signalChange();
+        set.runUntil(Phase.RUNNING);
+        assertBalanced(set, 4);
+
+        set.status = RedisShardedSetStatus.EMPTY;
+        set.apply("shards: 2");
+        set.runUntil(Phase.RUNNING);
+        assertBalanced(set, 2);
+    }
+
+    @Test
+    void a_malformed_slot_state_is_reported_once_and_rebuilt() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+
+        set.status = new KubernetesSerialization().unmarshal("slotState: edited", RedisShardedSetStatus.class);
+        set.runUntil(Phase.RUNNING);
+
+        assertBalanced(set, 2);
+        assertThat(set.events).containsOnlyOnce(Reason.RECONCILE_FAILED);
+    }
+
+    @Test
+    void a_node_that_fails_slot_commands_is_named_and_retried_at_a_bounded_rate() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.shard(0).failing.add(2);
+        set.shard(0).restart(2);
+        set.signalChange();
+        set.exchanges = 0;
+
+        set.run(SlotLink.RETRY.multipliedBy(10));
+
+        assertThat(set.exchanges).isEqualTo(10);
+        assertThat(set.status.phaseReason()).contains("cache-2 failed: Connection refused");
+        set.shard(0).failing.clear();
+        set.runUntil(Phase.RUNNING);
+        assertBalanced(set, 2);
+    }
+
+    @Test
+    void a_shard_that_cannot_be_created_is_reported_once_and_retried() {
+        FakeShardedSet set = FakeShardedSet.running(1);
+        set.refusesCreation = true;
+
+        set.apply("shards: 2");
+        set.run(A_WHILE);
+
+        assertThat(set.status.phaseReason()).startsWith("cannot create catalog-s1: the name is taken");
+        assertThat(set.trueConditions()).contains(ConditionType.OBSTRUCTED, ConditionType.MASTER_AVAILABLE);
+        assertThat(set.events).containsOnlyOnce(Reason.RECONCILE_FAILED);
+        set.refusesCreation = false;
+        set.runUntil(Phase.RUNNING);
+    }
+
+    @Test
+    void a_template_waits_for_the_running_migration_and_reaches_one_shard_at_a_time() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.masters.stallsCopies = true;
+        set.apply("shards: 3");
+        set.run(A_WHILE);
+        set.apply("shards: 3, template: {config: {timeout: '60'}}");
+        set.run(A_WHILE);
+        assertThat(set.status.migrations()).extracting(MigrationStatus::stage).containsExactly("Copying");
+        assertThat(set.updated).isEmpty();
+
+        set.masters.stallsCopies = false;
+        for (int index = 0; index < 3; index++) {
+            set.run(A_WHILE);
+            assertThat(set.updated).hasSize(index + 1).endsWith(index);
+            assertThat(set.status.phase()).isEqualTo(Phase.UPDATING);
+            assertThat(set.events).containsOnlyOnce(Reason.MIGRATION_STARTED);
+            set.shard(index).report(Phase.RUNNING);
+        }
+
+        set.runUntil(Phase.RUNNING);
+        assertThat(set.status.slotsToMove()).isZero();
+    }
+
+    @Test
+    void slots_that_do_not_fit_stall_the_set_and_stay_served() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.masters.freeBytes = 100;
+
+        set.apply("shards: 1");
+        set.runUntil(Phase.BLOCKED);
+
+        assertThat(set.status.phaseReason()).contains("8192", "100");
+        assertThat(set.trueConditions()).contains(ConditionType.STALLED, ConditionType.MASTER_AVAILABLE);
+    }
+
+    @Test
+    void a_paused_set_only_pauses_its_shards() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.events.clear();
+
+        set.apply("shards: 4, template: {paused: true}");
+        set.run(A_WHILE);
+
+        assertThat(set.status.phase()).isEqualTo(Phase.PAUSED);
+        assertThat(set.events).containsExactly(Reason.SHARD_UPDATED, Reason.SHARD_UPDATED);
+    }
+
+    @Test
+    void an_adopted_set_stays_alone_until_all_its_nodes_are_in_cluster_mode() {
+        FakeShardedSet set = new FakeShardedSet();
+        set.refusesCreation = true;
+        set.apply("shards: 2, adopt: cache");
+        set.refusesCreation = false;
+        set.createShard(0);
+        set.shard(0).fixture.node(0).shard = OptionalInt.empty();
+
+        set.run(A_WHILE);
+
+        assertThat(set.shards).containsOnlyKeys(0);
+        assertThat(set.maps()).hasSize(2).allMatch(map -> map.contains("slots 0-16383:0:"));
+        set.shard(0).fixture.node(0).shard = OptionalInt.of(0);
+        set.runUntil(Phase.RUNNING);
+        assertBalanced(set, 2);
+    }
+
+    private static void assertBalanced(FakeShardedSet set, int shards) {
+        assertThat(set.status.shards()).hasSize(shards).allMatch(shard -> shard.slotCount() == 16_384 / shards);
+        assertThat(set.status.migrations()).isEmpty();
+        assertThat(set.trueConditions())
+                .containsExactly(ConditionType.ACCEPTED, ConditionType.READY, ConditionType.MASTER_AVAILABLE);
+        assertThat(set.maps()).hasSize(shards * FakeShard.NODES);
+        assertThat(set.maps().stream().distinct().map(FaultlessShards::mapId)).hasSize(1);
+    }
+}

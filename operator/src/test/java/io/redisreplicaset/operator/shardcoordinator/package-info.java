@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.operator.shardcoordinator;
+
+import org.jspecify.annotations.NullMarked;
