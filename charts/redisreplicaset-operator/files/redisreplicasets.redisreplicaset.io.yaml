@@ -2479,6 +2479,9 @@ spec:
             - fieldPath: ".config['replicaset-sentinel-port']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'replicaset-sentinel-port'].hasValue()"
+            - fieldPath: ".config['replicaset-shard']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-shard'].hasValue()"
             - fieldPath: ".config['replicaset-tls']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'replicaset-tls'].hasValue()"

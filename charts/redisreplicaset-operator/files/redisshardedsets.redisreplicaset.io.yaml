@@ -2498,6 +2498,9 @@ spec:
                 - fieldPath: ".config['replicaset-sentinel-port']"
                   message: belongs to the operator
                   rule: "!dyn(self).?config[?'replicaset-sentinel-port'].hasValue()"
+                - fieldPath: ".config['replicaset-shard']"
+                  message: belongs to the operator
+                  rule: "!dyn(self).?config[?'replicaset-shard'].hasValue()"
                 - fieldPath: ".config['replicaset-tls']"
                   message: belongs to the operator
                   rule: "!dyn(self).?config[?'replicaset-tls'].hasValue()"
@@ -2857,13 +2860,13 @@ spec:
           rule: '!has(self.spec.adopt) || self.spec.adopt != self.metadata.name'
         - fieldPath: .spec.adopt
           message: "names the first shard, and cannot be changed once that exists"
-          rule: oldSelf.?status.?shardCount.orValue(0) == 0 || self.spec.?adopt.orValue('') == oldSelf.spec.?adopt.orValue('')
+          rule: "oldSelf.?status.?shardCount.orValue(0) == 0 || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt : !has(oldSelf.spec.adopt))"
         - fieldPath: .spec.template.persistence.enabled
           message: persistence cannot be switched on or off once the set has started
           rule: oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.persistence.enabled == oldSelf.spec.template.persistence.enabled
         - fieldPath: .spec.template.auth
           message: the Secret of the password cannot be changed once the set has started
-          rule: oldSelf.?status.?term.orValue(0) == 0 || self.spec.template.?auth.?secretRef == oldSelf.spec.template.?auth.?secretRef
+          rule: "oldSelf.?status.?term.orValue(0) == 0 || (self.spec.template.?auth.?secretRef.hasValue() ? oldSelf.spec.template.?auth.?secretRef.hasValue() && self.spec.template.auth.secretRef == oldSelf.spec.template.auth.secretRef : !oldSelf.spec.template.?auth.?secretRef.hasValue())"
         - fieldPath: .spec.template.replicas
           message: "a hibernated set needs its voters to wake up: scale it down afterwards"
           rule: oldSelf.?status.?term.orValue(0) == 0 || !oldSelf.spec.template.hibernated || self.spec.template.replicas >= oldSelf.spec.template.replicas

@@ -34,7 +34,8 @@ import java.io.Serial;
         message = "differs from metadata.name, because each of the two has a Service of its name")
 @ValidationRule(
         value = "oldSelf.?status.?shardCount.orValue(0) == 0"
-                + " || self.spec.?adopt.orValue('') == oldSelf.spec.?adopt.orValue('')",
+                + " || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt"
+                + " : !has(oldSelf.spec.adopt))",
         fieldPath = ".spec.adopt",
         message = "names the first shard, and cannot be changed once that exists")
 @ValidationRule(
@@ -43,8 +44,10 @@ import java.io.Serial;
         fieldPath = ".spec.template.persistence.enabled",
         message = "persistence cannot be switched on or off once the set has started")
 @ValidationRule(
-        value = RedisShardedSet.NEVER_STARTED_CEL
-                + " || self.spec.template.?auth.?secretRef == oldSelf.spec.template.?auth.?secretRef",
+        value = RedisShardedSet.NEVER_STARTED_CEL + " || (self.spec.template.?auth.?secretRef.hasValue()"
+                + " ? oldSelf.spec.template.?auth.?secretRef.hasValue()"
+                + " && self.spec.template.auth.secretRef == oldSelf.spec.template.auth.secretRef"
+                + " : !oldSelf.spec.template.?auth.?secretRef.hasValue())",
         fieldPath = ".spec.template.auth",
         message = "the Secret of the password cannot be changed once the set has started")
 @ValidationRule(

@@ -14,9 +14,6 @@ import java.util.Optional;
 
 /// Builds the RedisReplicaSet of each shard from a sharded set's template.
 public final class ShardSets {
-    /// The default of `databases` outside cluster mode. An adopted set may have keys in any of them.
-    private static final String UNSHARDED_DATABASES = "16";
-
     private static final JsonMapper JSON = new JsonMapper();
 
     private ShardSets() {}
@@ -55,9 +52,6 @@ public final class ShardSets {
         // An adopted set already uses this Secret, and its reference is immutable.
         if (!isAdopted(parent, index)) {
             spec.withObjectProperty("auth").set("secretRef", JSON.valueToTree(passwordSecret(parent)));
-        }
-        if (parent.getSpec().adopt() != null && !spec.path("config").has("databases")) {
-            spec.withObjectProperty("config").put("databases", UNSHARDED_DATABASES);
         }
         return withSpec(parent, index, spec);
     }

@@ -10,10 +10,13 @@ import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.Pem;
@@ -61,6 +64,8 @@ final class ShardedSetIT {
             revertsAManualEdit(orders);
             refusesAnInvalidTemplate(orders);
             reusesThePvcsOfARemovedShard(orders);
+            pausesAndHibernatesAllShards(orders);
+            recoversADeletedAndAnOrphanedShard(orders);
 
             // The new resource asks for fewer shards than the PVCs hold.
             orders.resource().delete();
@@ -156,6 +161,26 @@ final class ShardedSetIT {
         orders.awaitRunning(2);
         assertValues(orders, "second");
         assertThat(orders.callShard("orders-s1", "DBSIZE")).isEqualTo("1");
+    }
+
+    private static void pausesAndHibernatesAllShards(OperatedShardedSet orders) {
+        orders.merge("spec: {template: {paused: true}}");
+        await().untilAsserted(() -> assertThat(orders.status().shards())
+                .extracting(ShardStatus::phase)
+                .containsExactly(Phase.PAUSED, Phase.PAUSED));
+        orders.merge("spec: {template: {paused: false, hibernated: true}}");
+        orders.awaitPhase(Phase.HIBERNATED, "2 of 2");
+    }
+
+    private static void recoversADeletedAndAnOrphanedShard(OperatedShardedSet orders) throws Exception {
+        orders.shard(0)
+                .set()
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
+        orders.shard(1).set().delete();
+        orders.collectGarbage();
+        orders.merge("spec: {template: {hibernated: false}}");
+        orders.awaitRunning(2);
+        assertValues(orders, "second");
     }
 
     private static void write(OperatedShardedSet set, String value) throws Exception {

@@ -330,7 +330,7 @@ public final class UserSet {
     }
 
     /// Probes the `kubernetes` Service, the only one that always has an endpoint.
-    private boolean servicesAreReachable() {
+    boolean servicesAreReachable() {
         String api = client().services()
                 .inNamespace("default")
                 .withName("kubernetes")
