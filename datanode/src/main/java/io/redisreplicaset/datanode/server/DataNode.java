@@ -24,7 +24,6 @@ import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
-import io.redisreplicaset.datanode.engine.slots.ShardMember;
 import io.redisreplicaset.datanode.engine.snapshot.RdbMetadata;
 import io.redisreplicaset.datanode.engine.snapshot.RdbStartupLoader;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
@@ -201,10 +200,10 @@ final class DataNode {
         CommandTable commands =
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands());
         if (membership.isPresent() && core.cluster().isEnabled()) {
-            ShardMember shard =
-                    services.newShardMember(core, loop, membership.get().member(), commands, this::engine);
-            parts.add(shard);
-            info.add(shard);
+            DataServices.Sharding shard =
+                    services.newSharding(core, loop, membership.get().member(), commands, this::engine);
+            parts.addAll(List.of(shard.member(), shard.broadcast()));
+            info.addAll(List.of(shard.member(), shard.broadcast()));
         }
         engine = new Engine(
                 core,

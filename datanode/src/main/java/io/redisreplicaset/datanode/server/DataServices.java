@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
@@ -9,6 +10,8 @@ import io.redisreplicaset.datanode.engine.port.SetMembership;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParticipants;
+import io.redisreplicaset.datanode.engine.slots.Broadcast;
+import io.redisreplicaset.datanode.engine.slots.ShardLink;
 import io.redisreplicaset.datanode.engine.slots.ShardMember;
 import io.redisreplicaset.datanode.engine.slots.ShardParts;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
@@ -82,8 +85,11 @@ record DataServices(
                 gate);
     }
 
+    /// The components that only a shard has.
+    record Sharding(ShardMember member, Broadcast broadcast) {}
+
     /// Creates the sharding components, and connects them to `member`.
-    ShardMember newShardMember(
+    Sharding newSharding(
             EngineCore core,
             MainEventLoop loop,
             ReplicaSetMember member,
@@ -102,8 +108,10 @@ record DataServices(
                 scheduler,
                 loop.tasks());
         InternalPassword password = member.control().password().orElseThrow();
-        ShardMember shard = new ShardMember(parts, core.cluster(), password, ShardChannel.connector(loop, password));
+        ShardLink.Connector connector = ShardChannel.connector(loop, password);
+        ShardMember shard = new ShardMember(parts, core.cluster(), password, connector);
         member.connect(shard);
-        return shard;
+        PubSub pubSub = core.clientState().pubSub();
+        return new Sharding(shard, Broadcast.start(parts, core.cluster(), pubSub, connector));
     }
 }

@@ -5,6 +5,11 @@ public final class HashSlot {
     public static final int COUNT = 16_384;
 
     private static final int POLYNOMIAL = 0x1021;
+
+    /// The CRC takes this many bytes per step. Their table lookups are independent, so the CPU overlaps them.
+    private static final int STEP = 4;
+
+    /// At index `256 * n + b`, the CRC of the byte `b` followed by `n` zero bytes.
     private static final char[] CRC_TABLE = crcTable();
 
     private HashSlot() {}
@@ -32,16 +37,25 @@ public final class HashSlot {
 
     private static int hash(byte[] bytes, int from, int end) {
         int crc = 0;
-        for (int i = from; i < end; i++) {
-            crc = (crc << 8) ^ CRC_TABLE[((crc >>> 8) ^ bytes[i]) & 0xff];
+        int i = from;
+        for (; i <= end - STEP; i += STEP) {
+            int low = crcOf(bytes[i + 2], 1) ^ crcOf(bytes[i + 3], 0);
+            crc = crcOf(bytes[i] ^ (crc >>> 8), 3) ^ crcOf(bytes[i + 1] ^ crc, 2) ^ low;
+        }
+        for (; i < end; i++) {
+            crc = (crc << 8) ^ crcOf(bytes[i] ^ (crc >>> 8), 0);
         }
         return crc & (COUNT - 1);
     }
 
+    private static int crcOf(int lowByte, int followingZeros) {
+        return CRC_TABLE[256 * followingZeros + (lowByte & 0xff)];
+    }
+
     private static char[] crcTable() {
-        char[] table = new char[256];
+        char[] table = new char[256 * STEP];
         for (int i = 0; i < table.length; i++) {
-            int crc = i << 8;
+            int crc = i < 256 ? i << 8 : table[i - 256];
             for (int bit = 0; bit < 8; bit++) {
                 crc = (crc & 0x8000) == 0 ? crc << 1 : (crc << 1) ^ POLYNOMIAL;
             }

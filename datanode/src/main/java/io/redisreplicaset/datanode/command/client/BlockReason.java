@@ -13,8 +13,8 @@ public sealed interface BlockReason {
     enum Until {
         END_OF_ITERATION,
         END_OF_PAUSE,
-        /// The request needs hash slots that are being handed over between shards.
-        SLOTS_CHANGE,
+        /// The request waits for a handover of hash slots, or for a congested broadcast to other shards.
+        CLUSTER_CHANGE,
         /// The request waits for free memory. Eviction, defragmentation or a running snapshot may release some.
         MEMORY_IS_FREE,
         /// Unsent replies are using too much memory, so the request waits until they have been sent.

@@ -45,6 +45,8 @@ public final class ClusterState {
     private long version;
     private boolean mustRecheckClients;
     private long crossSlotRequests;
+    private Optional<Broadcaster> broadcaster = Optional.empty();
+    private boolean holdsPublishers;
 
     /// @param shard this node's shard; -1 outside cluster mode
     /// @param keyspace must be empty
@@ -143,7 +145,8 @@ public final class ClusterState {
         return served;
     }
 
-    SlotOwners owners() {
+    /// The owners to show to clients; unassigned until there is a map and the first round has ended.
+    public SlotOwners owners() {
         return owners;
     }
 
@@ -230,5 +233,26 @@ public final class ClusterState {
         boolean isDue = mustRecheckClients;
         mustRecheckClients = false;
         return isDue;
+    }
+
+    // ---- Broadcast PUBLISH
+
+    /// Empty outside cluster mode.
+    public Optional<Broadcaster> broadcaster() {
+        return broadcaster;
+    }
+
+    public void broadcaster(Broadcaster value) {
+        broadcaster = Optional.of(value);
+    }
+
+    /// Whether PUBLISH must wait for the links to other shards to catch up.
+    public boolean holdsPublishers() {
+        return holdsPublishers;
+    }
+
+    public void holdPublishers(boolean wanted) {
+        version += holdsPublishers && !wanted ? 1 : 0;
+        holdsPublishers = wanted;
     }
 }

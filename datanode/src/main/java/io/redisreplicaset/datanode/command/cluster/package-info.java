@@ -5,6 +5,7 @@
 /// | [ClusterState] | the slots that this data node serves, and where the others are |
 /// | [ClusterErrors] | MOVED, CROSSSLOT, CLUSTERDOWN and TRYAGAIN |
 /// | [ClusterTopology] | the shards and nodes that CLUSTER reports |
+/// | [Broadcaster] | carries PUBLISH to the other shards |
 @NullMarked
 package io.redisreplicaset.datanode.command.cluster;
 

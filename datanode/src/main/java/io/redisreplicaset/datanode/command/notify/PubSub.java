@@ -167,6 +167,15 @@ public final class PubSub {
         return clients.size();
     }
 
+    /// The number of deliveries that [#publish] would make.
+    public int receivers(byte[] channel) {
+        int byPattern = patterns.entrySet().stream()
+                .filter(pattern -> GlobPattern.matches(pattern.getKey().bytes(), channel))
+                .mapToInt(pattern -> pattern.getValue().size())
+                .sum();
+        return subscribers(new KeyBytes(channel)) + byPattern;
+    }
+
     public int subscribers(KeyBytes channel) {
         return channels.getOrDefault(channel, Set.of()).size();
     }

@@ -55,10 +55,10 @@ public final class ParkedClients {
     /// iteration.
     private final Set<Client> others = new LinkedHashSet<>();
 
-    /// Clients that wait for a slot handover. They are retried when [ClusterState#version] changes.
-    private final Set<Client> forSlots = new LinkedHashSet<>();
+    /// Clients that wait for other shards. They are retried when [ClusterState#version] changes.
+    private final Set<Client> forCluster = new LinkedHashSet<>();
 
-    private long slotsVersion;
+    private long clusterVersion;
 
     public ParkedClients(
             Clock clock,
@@ -90,8 +90,8 @@ public final class ParkedClients {
             forAcks.add(client, acks);
         } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.END_OF_PAUSE) {
             paused.add(client);
-        } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.SLOTS_CHANGE) {
-            forSlots.add(client);
+        } else if (reason instanceof BlockReason.Postponed wait && wait.until() == BlockReason.Until.CLUSTER_CHANGE) {
+            forCluster.add(client);
         } else {
             others.add(client);
         }
@@ -100,7 +100,7 @@ public final class ParkedClients {
     public void remove(Client client) {
         forAcks.remove(client);
         paused.remove(client);
-        forSlots.remove(client);
+        forCluster.remove(client);
         others.remove(client);
     }
 
@@ -113,9 +113,9 @@ public final class ParkedClients {
             }
         }
         cluster.expireWait(nowNanos);
-        if (slotsVersion != cluster.version()) {
-            slotsVersion = cluster.version();
-            serve(forSlots, nowNanos);
+        if (clusterVersion != cluster.version()) {
+            clusterVersion = cluster.version();
+            serve(forCluster, nowNanos);
         }
         serve(others, nowNanos);
         for (Client client : forAcks.due(nowNanos)) {
@@ -178,7 +178,7 @@ public final class ParkedClients {
 
     private void retryIfDue(Client client, BlockReason.Postponed wait, long nowNanos) {
         boolean isDue = switch (wait.until()) {
-            case END_OF_ITERATION, SLOTS_CHANGE -> true;
+            case END_OF_ITERATION, CLUSTER_CHANGE -> true;
             case END_OF_PAUSE -> isPauseOver(nowNanos);
             case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(wait.request());
             case REPLIES_HAVE_LEFT -> mayResume(client);
@@ -195,7 +195,7 @@ public final class ParkedClients {
     /// Whether a request that was waiting for slots, memory or output can now run. If so, the event loop must
     /// call [#serve(long)] again instead of sleeping, because no I/O event would wake it.
     public boolean hasReadyClients() {
-        if (slotsVersion != cluster.version()) {
+        if (clusterVersion != cluster.version()) {
             return true;
         }
         if (others.isEmpty()) {
@@ -270,7 +270,7 @@ public final class ParkedClients {
 
     /// Sends `error` to the matching clients and disconnects them.
     public void disconnectWithError(Predicate<Client> selector, String error) {
-        List<Client> all = Stream.of(paused, forSlots, others, forAcks.all())
+        List<Client> all = Stream.of(paused, forCluster, others, forAcks.all())
                 .flatMap(Collection::stream)
                 .toList();
         for (Client client : all) {

@@ -78,7 +78,7 @@ public final class Admission {
     ///
     /// @param servesDuringScript true if another client's script is running. Eviction is then skipped, because it
     ///     could delete that script's keys and replicate its writes in two parts
-    /// @return false if the command must wait for a slot handover, and be checked again
+    /// @return false if the command must wait for other shards, and be checked again
     /// @throws ErrorReply the command may not run
     boolean admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript, long nowNanos) {
         CommandSpec spec = flags.spec();

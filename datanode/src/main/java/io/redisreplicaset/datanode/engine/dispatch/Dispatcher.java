@@ -188,7 +188,7 @@ public final class Dispatcher {
             }
             BlockReason.Until until = isAdmitted
                     ? postponement.until(client, flags, request, burst.nowMillis, burst.lastNanos)
-                    : BlockReason.Until.SLOTS_CHANGE;
+                    : BlockReason.Until.CLUSTER_CHANGE;
             if (until != null) {
                 QueryBufferBudget queryBudget = node.clients().queryBufferBudget();
                 client.block(new BlockReason.Postponed(queryBudget.keep(request), queryBudget, until));

@@ -28,7 +28,7 @@ final class SlotRouter {
 
     /// Routes a request.
     ///
-    /// @return true if it may run, false if it must wait for a slot handover
+    /// @return true if it may run, false if it must wait for a slot handover or a congested broadcast
     /// @throws ErrorReply one of [ClusterErrors]
     boolean route(Client client, EffectiveFlags flags, Request request) {
         Transaction executed = flags.executed();
@@ -45,7 +45,9 @@ final class SlotRouter {
             if (!cluster.isUp() && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.READONLY))) {
                 throw ClusterErrors.down();
             }
-        } else if (!cluster.serves(slot) || (redirectsToMaster(client) && !suitsReplica(client, flags))) {
+            return !cluster.holdsPublishers() || !publishes(flags);
+        }
+        if (!cluster.serves(slot) || (redirectsToMaster(client) && !suitsReplica(client, flags))) {
             throw cluster.redirect(slot, server.isReplica());
         }
         return true;
@@ -93,9 +95,12 @@ final class SlotRouter {
 
     private static boolean suitsReplica(Client client, EffectiveFlags flags) {
         // SPUBLISH reaches the whole shard only through the master's replication stream.
-        boolean publishes = flags.has(CommandFlag.PUBSUB) && flags.has(CommandFlag.MAY_REPLICATE);
         return flags.spec().has(CommandFlag.SUBSCRIBED)
-                || (client.isReadOnly() && !flags.has(CommandFlag.WRITE) && !publishes);
+                || (client.isReadOnly() && !flags.has(CommandFlag.WRITE) && !publishes(flags));
+    }
+
+    private static boolean publishes(EffectiveFlags flags) {
+        return flags.has(CommandFlag.PUBSUB) && flags.has(CommandFlag.MAY_REPLICATE);
     }
 
     /// Begins routing the commands of the script that `in` runs.

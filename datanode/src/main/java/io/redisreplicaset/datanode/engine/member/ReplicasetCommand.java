@@ -5,6 +5,8 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.cluster.Broadcaster;
+import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.command.spec.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
@@ -149,6 +151,10 @@ final class ReplicasetCommand implements MembershipControl {
             case "migration", "import" -> {
                 require(in, 4, Integer.MAX_VALUE);
                 shard().run(in);
+            }
+            case "publish" -> {
+                Broadcaster broadcaster = in.node().cluster().broadcaster().orElseThrow(ClusterErrors::down);
+                broadcaster.receive(in.client(), in.request(), in.reply());
             }
             case "help" -> help(in);
             default -> throw ErrorReply.unknownSubcommand(in.text(1), "REPLICASET");
@@ -322,6 +328,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Internal: a message from the master of another shard.",
                 "IMPORT <id> <bytes>",
                 "    Internal: the next part of a slot migration's data.",
+                "PUBLISH <epoch> ALL|SHARD <channel> <message> [ALL|SHARD <channel> <message> ...]",
+                "    Internal: Pub/Sub messages from another node of a sharded set.",
                 "HELP",
                 "    Print this help.");
         in.reply().lines(lines);

@@ -19,6 +19,8 @@
 /// | `SlotCleanup` | deletes the keys of slots that the shard does not serve |
 /// | `KeyspaceSizes` | whether slots fit their target |
 /// | `MigrationLog` | log lines and counters |
+/// | [Broadcast], `BroadcastStream` | carries PUBLISH to all shards; its view of the replication stream |
+/// | `BroadcastQueue`, `BroadcastLink` | a bounded queue of messages; sends one to a master |
 @NullMarked
 package io.redisreplicaset.datanode.engine.slots;
 

@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.client.KeyBytes;
 import io.redisreplicaset.datanode.command.client.Subscriptions;
+import io.redisreplicaset.datanode.command.cluster.Broadcaster;
 import io.redisreplicaset.datanode.command.family.shared.HelpText;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.command.spec.CommandGroup;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -233,7 +235,15 @@ public final class PubSubCommands {
             throw new ErrorReply("ERR Channel " + HistoryMarker.CHANNEL
                     + " is reserved for the epoch markers of the set. Clients cannot publish to it");
         }
-        int receivers = in.pubSub().publish(in.bytes(1), in.bytes(2));
+        byte[] channel = in.bytes(1);
+        byte[] message = in.bytes(2);
+        Optional<Broadcaster> broadcaster = in.node().cluster().broadcaster();
+        boolean isBroadcast = broadcaster.isPresent() && in.client().isOrdinary();
+        if (isBroadcast && !broadcaster.get().publish(channel, message)) {
+            in.reply().integer(in.pubSub().receivers(channel));
+            return;
+        }
+        int receivers = in.pubSub().publish(channel, message);
         in.propagateAnyway();
         in.reply().integer(receivers);
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.engine.slots;
+
+import org.jspecify.annotations.NullMarked;
