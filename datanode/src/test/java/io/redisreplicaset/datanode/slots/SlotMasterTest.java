@@ -1,0 +1,120 @@
+package io.redisreplicaset.datanode.slots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests text forms, limits and refusals. The operator's `ShardingSimTest` tests safety and progress.
+final class SlotMasterTest {
+    private static final String OWNERS = "0-16383:0:1.0:0.0.0.0";
+    private static final Migration MIGRATION = Migration.parse("1.0.1.1:1:1.1:0-99");
+
+    /// A keyspace with one key of 10 bytes in each of its slots.
+    private record Keys(SlotSet slots, long available) implements ShardData {
+        @Override
+        public long keyCount(SlotSet wanted) {
+            return slots.intersection(wanted).size();
+        }
+
+        @Override
+        public long estimatedBytes(SlotSet wanted) {
+            return 10 * keyCount(wanted);
+        }
+
+        @Override
+        public long freeBytes() {
+            return available;
+        }
+    }
+
+    private final SlotMaster source = master("0 1 1 0 " + OWNERS, new Keys(SlotSet.ALL, 0));
+
+    private static SlotMaster master(String shardToOwners, Keys keys) {
+        SlotMaster master = new SlotMaster(1, SlotRecord.parse(shardToOwners + " - - -"), keys, 0, 0);
+        assertThat(master.committed(master.record(), 0)).isEmpty();
+        return master;
+    }
+
+    private static SlotMessage sent(List<SlotEffect> effects) {
+        return SlotMessage.parse(((SlotEffect.Send) effects.getLast()).message().words());
+    }
+
+    private static Map<String, String> report(SlotMaster master) {
+        return master.report(new SlotReport("", 0, 0, 0), 0);
+    }
+
+    private List<SlotEffect> offerTo(long freeBytes) {
+        SlotMaster target = master("1 1 1 0 " + OWNERS, new Keys(SlotSet.EMPTY, freeBytes));
+        SlotMessage begin = sent(source.execute(new SlotCommand.Move(MIGRATION), 0));
+        return source.receive(sent(target.receive(begin, 0)), 0);
+    }
+
+    @Test
+    void a_migration_that_does_not_fit_fails_with_both_sizes_and_its_order_is_spent() {
+        assertThat(offerTo(999)).contains(new SlotEffect.StopCopy(MIGRATION));
+
+        assertThat(report(source)).containsEntry("neededBytes", "1000").containsEntry("freeBytes", "999");
+        assertThat(source.execute(new SlotCommand.Move(MIGRATION), 0)).isEmpty();
+    }
+
+    @Test
+    void writes_are_held_for_a_limited_time() {
+        assertThat(offerTo(1000)).containsExactly(new SlotEffect.StartCopy(MIGRATION));
+        assertThat(sent(source.caughtUp(MIGRATION, 0)).kind()).isEqualTo(SlotMessage.Kind.END);
+        assertThat(source.tick(SlotMaster.MAX_HOLD_NANOS - 1)).isEmpty();
+        assertThat(source.held()).isEqualTo(MIGRATION.slots());
+
+        assertThat(sent(source.tick(SlotMaster.MAX_HOLD_NANOS)).kind()).isEqualTo(SlotMessage.Kind.ABORT);
+        assertThat(source.held()).isEqualTo(SlotSet.EMPTY);
+    }
+
+    @Test
+    void only_a_proven_promotion_of_shard_zero_adopts_all_slots() {
+        assertThat(SlotRecord.absent(0).atPromotion(true).served()).isEqualTo(SlotSet.ALL);
+        assertThat(SlotRecord.absent(1).atPromotion(true).served()).isEqualTo(SlotSet.EMPTY);
+        assertThat(SlotRecord.absent(0).atPromotion(false).atPromotion(true).served())
+                .isEqualTo(SlotSet.EMPTY);
+    }
+
+    @Test
+    void restored_keys_are_reported_and_survive_the_first_round() {
+        SlotMaster restored = master("0 1 0 1 -", new Keys(SlotSet.parse("7,100-200"), 0));
+        assertThat(report(restored)).containsEntry("populated", "7,100-200");
+
+        assertThat(restored.execute(SlotCommand.parse(List.of("assign", "1", "1", OWNERS)), 0))
+                .containsExactly(new SlotEffect.Append(source.record()));
+    }
+
+    @Test
+    void slots_with_an_unrelated_copy_are_not_served_until_it_is_deleted() {
+        SlotMaster master = master("1 2 1 1 " + OWNERS, new Keys(SlotSet.of(5, 5), 0));
+        SlotOwners result = SlotOwners.parse("0-9:1:2.0:0.0.0.0,10-16383:0:2.0:0.0.0.0");
+
+        assertThat(master.execute(new SlotCommand.Assign(1, 2, result), 0)).hasSize(1);
+        assertThat(master.waiting()).hasToString("0-9");
+        assertThat(master.record().garbage()).isEqualTo(SlotSet.ALL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "FREEZE 1",
+                "FREEZE 1 -1",
+                "ASSIGN 1 1 -",
+                "ASSIGN 1 2 " + OWNERS,
+                "ASSIGN 1 1 0-99:0:1.0:0.0.0.0",
+                "MOVE 1.0.1.1:0:1.1:5",
+                "MOVE 1.0.1.1:64:1.1:5",
+                "CANCEL 1"
+            })
+    void malformed_commands_are_refused(String command) {
+        assertThatThrownBy(() -> SlotCommand.parse(List.of(command.split(" ", -1))))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("expected");
+    }
+}

@@ -1,0 +1,185 @@
+package io.redisreplicaset.operator.sharding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.sharding.ShardingIntent.Migrations;
+import io.redisreplicaset.operator.sharding.ShardingStep.Activity;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Tests the policies. `ShardingSimTest` tests safety and progress.
+final class ShardingMachineTest {
+    private final ShardingMachine machine = new ShardingMachine();
+    /// The fields of each shard's report; empty for a shard that never had a master.
+    private final Map<Integer, Map<String, String>> reports = new TreeMap<>();
+
+    private ShardingIntent intent = ShardingIntent.even(2, Migrations.ALLOWED);
+    private ShardingState state = ShardingState.EMPTY;
+    private Instant now = Instant.EPOCH;
+
+    /// Starts in term 1 with `members` shards, of which the first `owners` share the slots.
+    private void running(int owners, int members, int desired) {
+        SlotLayout layout = SlotLayout.parse(SlotLayout.even(owners).toString().replace(":0.0:", ":1.0:"));
+        IntStream.range(0, members).forEach(shard -> record(shard, "1 1 0 " + layout));
+        state = new ShardingState(1, reports.keySet(), layout, Map.of(), Optional.empty());
+        intent = ShardingIntent.even(desired, Migrations.ALLOWED);
+    }
+
+    private Map<String, String> report(int shard) {
+        return reports.computeIfAbsent(shard, _ -> new HashMap<>());
+    }
+
+    private void record(int shard, String termToOwners) {
+        String record = shard + " " + termToOwners + " - - -";
+        report(shard).putAll(Map.of("epoch", "1", "settled", "1", "soleMaster", "1", "record", record));
+    }
+
+    private void started(int shard) {
+        record(shard, "0 0 0 -");
+    }
+
+    private ShardingView view() {
+        Map<Integer, ObservedShard> shards = new TreeMap<>();
+        reports.forEach((shard, fields) ->
+                shards.put(shard, new ObservedShard("uid" + shard, !fields.isEmpty(), ShardReport.parse(fields))));
+        return new ShardingView(intent, state, shards, now);
+    }
+
+    private ShardingStep step() {
+        ShardingStep step = machine.step(view());
+        for (ShardingAction action : step.actions()) {
+            if (action instanceof ShardingAction.Save save) {
+                state = save.next();
+            }
+        }
+        return step;
+    }
+
+    private List<String> commands() {
+        return step().actions().stream()
+                .filter(ShardingAction.Send.class::isInstance)
+                .map(action -> String.join(" ", ((ShardingAction.Send) action).words()))
+                .toList();
+    }
+
+    private void migration(int number, String progress) {
+        report(0).putAll(Map.of("migration", "1.0.1." + number + ":1:1.1:8192-16383", "progress", progress));
+    }
+
+    @Test
+    void disjoint_pairs_migrate_in_parallel() {
+        running(2, 4, 4);
+
+        assertThat(commands()).containsExactly("MOVE 1.0.1.1:2:1.1:4096-8191", "MOVE 1.1.1.1:3:1.1:12288-16383");
+    }
+
+    @Test
+    void a_shard_that_cannot_be_scheduled_delays_the_others_only_briefly() {
+        running(2, 2, 4);
+        started(2);
+        report(3).clear();
+        assertThat(step().reason()).endsWith("shard 3");
+
+        now = now.plus(ShardingMachine.MAX_JOIN_WAIT);
+
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+        assertThat(state.members()).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void a_shard_that_never_joined_is_deleted_without_a_round_but_only_after_a_save() {
+        running(2, 2, 2);
+        report(2).clear();
+
+        assertThat(step().actions()).singleElement().isInstanceOf(ShardingAction.Save.class);
+        assertThat(step().actions()).containsExactly(new ShardingAction.Delete(2, "uid2"));
+    }
+
+    @Test
+    void a_second_shard_waits_until_cross_slot_requests_have_stopped() {
+        running(1, 1, 2);
+        started(1);
+        for (String count : List.of("5", "6")) {
+            report(0).put("crossSlotRequests", count);
+            assertThat(step().reason()).contains("hash tag");
+            now = now.plus(CrossSlotWatch.QUIET_PERIOD);
+        }
+
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+    }
+
+    @Test
+    void a_refusal_names_both_sizes_and_is_retried_with_a_growing_delay() {
+        running(1, 2, 2);
+        assertThat(commands()).hasSize(1);
+        report(0).putAll(Map.of("failure", "too large", "neededBytes", "900", "freeBytes", "70"));
+        for (int attempt = 1; attempt <= 3; attempt++) {
+            migration(attempt, "FAILED");
+            assertThat(step().reason()).contains("900 bytes needed, 70 free");
+            now = now.plusSeconds(1L << (attempt - 1)).minusMillis(1);
+            assertThat(step().activity()).isEqualTo(Activity.BLOCKED);
+            now = now.plusMillis(1);
+            assertThat(commands()).containsExactly("MOVE 1.0.1." + (attempt + 1) + ":1:1.1:8192-16383");
+        }
+    }
+
+    @Test
+    void suspending_lets_a_migration_finish_and_cancelling_does_not() {
+        running(1, 2, 2);
+        intent = ShardingIntent.even(2, Migrations.SUSPENDED);
+        assertThat(step().activity()).isEqualTo(Activity.SUSPENDED);
+        assertThat(view().isQuiet()).isTrue();
+
+        migration(1, "COPYING");
+        assertThat(commands()).isEmpty();
+        assertThat(view().isQuiet()).isFalse();
+
+        intent = ShardingIntent.even(2, Migrations.CANCELLED);
+        assertThat(commands()).containsExactly("CANCEL 1.0.1.1");
+    }
+
+    @Test
+    void the_first_round_requires_a_layout_that_matches_the_restored_keys() {
+        started(0);
+        started(1);
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+        record(0, "1 0 1 -");
+        record(1, "1 0 1 -");
+        report(1).put("populated", "100");
+        assertThat(step().reason()).startsWith("shard 1 has keys outside its initial slots");
+
+        SlotLayout restored = SlotLayout.of(List.of(SlotRanges.of(0, 99), SlotRanges.of(100, 16_383)));
+        intent = new ShardingIntent(2, restored, Migrations.SUSPENDED);
+
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+        assertThat(state.layout().slotsOf(0)).hasToString("0-99");
+    }
+
+    @Test
+    void without_a_status_a_missing_owner_is_created_and_awaited() {
+        running(3, 2, 2);
+        state = ShardingState.EMPTY;
+
+        assertThat(view().shardsToRun()).containsExactly(0, 1, 2);
+        assertThat(step().reason()).endsWith("shard 2");
+    }
+
+    @Test
+    void a_cache_that_restarts_empty_everywhere_keeps_its_layout() {
+        running(1, 2, 2);
+        started(0);
+        started(1);
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+        record(0, "2 0 1 -");
+        record(1, "2 0 1 -");
+
+        assertThat(step().activity()).isEqualTo(Activity.ASSIGNING);
+        assertThat(state.layout()).hasToString("0-16383:0:2.0:0.0.0.0");
+    }
+}

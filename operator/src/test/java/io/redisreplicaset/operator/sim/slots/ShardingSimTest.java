@@ -1,0 +1,77 @@
+package io.redisreplicaset.operator.sim.slots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// `-Dsim.first=<seed> -Dsim.seeds=<count>` selects other seeds, and `-Dsim.trace=true` prints every step.
+final class ShardingSimTest {
+    private static final long FIRST = Long.getLong("sim.first", 1);
+    private static final long SEEDS = Long.getLong("sim.seeds", 1_500);
+
+    /// How many seeds are tried if a change of the code has made a bug's own seed miss it.
+    private static final long MAX_SEARCH = 50_000;
+
+    /// Returns the counts of the events up to the end of the faults.
+    static Map<String, Long> run(long seed, Tampering bug) {
+        World world = new World(seed, bug);
+        world.create(0);
+        if (world.chance(0.1)) {
+            world.shards.values().forEach(Shard::adopt);
+        }
+        world.shards.values().forEach(Shard::schedule);
+        if (world.chance(0.9)) {
+            new RecoveryPhase(world).scaleTo(world.intent.shards());
+        }
+        world.counts.clear();
+        new FaultPhase(world).run(world.pick(List.of(500, 1_500)));
+        Map<String, Long> counts = Map.copyOf(world.counts);
+        new RecoveryPhase(world).run();
+        return counts;
+    }
+
+    @Test
+    void random_faults_break_no_rule() {
+        Map<String, Long> totals = new TreeMap<>();
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try {
+                run(seed, Tampering.NONE).forEach((event, count) -> totals.merge(event, count, Long::sum));
+            } catch (RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        System.out.println(SEEDS + " seeds from " + FIRST + ": " + totals);
+    }
+
+    @Test
+    void a_seed_reproduces_its_run() {
+        assertThat(run(FIRST, Tampering.NONE)).isEqualTo(run(FIRST, Tampering.NONE));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_injected_bug_breaks_a_rule_in_a_run_that_is_correct_without_it(SlotBug bug) {
+        long seed = LongStream.range(bug.seed, bug.seed + MAX_SEARCH)
+                .filter(candidate -> exposes(candidate, bug))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no seed exposes " + bug));
+        System.out.println(bug + " is exposed by seed " + seed);
+
+        assertThat(run(seed, Tampering.NONE)).isNotNull();
+    }
+
+    static boolean exposes(long seed, SlotBug bug) {
+        try {
+            run(seed, bug);
+            return false;
+        } catch (Invariants.Violation violation) {
+            return bug.onlyStalls() || !String.valueOf(violation.getMessage()).startsWith("PROGRESS");
+        }
+    }
+}
