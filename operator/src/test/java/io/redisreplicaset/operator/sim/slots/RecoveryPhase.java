@@ -94,7 +94,8 @@ final class RecoveryPhase {
         return records.isEmpty()
                 || records.size() < state.members().size()
                 || records.stream()
-                        .anyMatch(record -> record.isFrozen() || !record.isConfirmed() || record.term() != state.term());
+                        .anyMatch(
+                                record -> record.isFrozen() || !record.isConfirmed() || record.term() != state.term());
     }
 
     private boolean isAtRest() {

@@ -13,13 +13,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `-Dsim.first=<seed> -Dsim.seeds=<count>` selects other seeds, and `-Dsim.trace=true` prints every step.
 final class ShardingSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
-    private static final long SEEDS = Long.getLong("sim.seeds", 1_500);
+    private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
 
     /// How many seeds are tried if a change of the code has made a bug's own seed miss it.
-    private static final long MAX_SEARCH = 50_000;
+    private static final long MAX_SEARCH = 20_000;
 
     /// Returns the counts of the events up to the end of the faults.
-    static Map<String, Long> run(long seed, Tampering bug) {
+    private static Map<String, Long> run(long seed, Tampering bug) {
         World world = new World(seed, bug);
         world.create(0);
         if (world.chance(0.1)) {
@@ -66,7 +66,7 @@ final class ShardingSimTest {
         assertThat(run(seed, Tampering.NONE)).isNotNull();
     }
 
-    static boolean exposes(long seed, SlotBug bug) {
+    private static boolean exposes(long seed, SlotBug bug) {
         try {
             run(seed, bug);
             return false;

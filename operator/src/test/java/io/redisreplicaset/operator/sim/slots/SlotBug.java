@@ -16,16 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Deliberate bugs that the simulation must find. Each removes one rule of the protocol, and names a seed that
-/// exposes it.
+/// Deliberate bugs that the simulation must find. Each removes one rule of the protocol, and names a seed that exposes
+/// it.
 enum SlotBug implements Tampering {
-    WRITES_ARE_NOT_HELD(1) {
+    WRITES_ARE_NOT_HELD(3) {
         @Override
         public boolean holdsWrites() {
             return false;
         }
     },
-    READY_COUNTS_AFTER_THE_HOLD(1) {
+    READY_COUNTS_AFTER_THE_HOLD(98) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && migration.id().epoch() == master.epoch) {
@@ -33,7 +33,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    A_NEW_MASTER_FINISHES_THE_MIGRATION(1) {
+    A_NEW_MASTER_FINISHES_THE_MIGRATION(70) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && migration.id().epoch() < master.epoch) {
@@ -41,20 +41,20 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_SOURCE_TAKES_THE_SLOTS_BACK(1) {
+    THE_SOURCE_TAKES_THE_SLOTS_BACK(54) {
         @Override
         public void onBrokenLink(Master master) {
             active(master, Stage.GIVEN)
                     .ifPresent(given -> master.forge(returned(master, given, given.version()), Optional.empty()));
         }
     },
-    READY_IS_SENT_BEFORE_ITS_COMMIT(1) {
+    READY_IS_SENT_BEFORE_ITS_COMMIT(11) {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.READY).ifPresent(ready -> master.send(Kind.READY, ready));
         }
     },
-    GIVEN_IS_SENT_BEFORE_ITS_COMMIT(1) {
+    GIVEN_IS_SENT_BEFORE_ITS_COMMIT(18) {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.GIVEN)
@@ -62,7 +62,7 @@ enum SlotBug implements Tampering {
                     .ifPresent(given -> master.send(Kind.GIVEN, given));
         }
     },
-    OWNED_IS_SENT_BEFORE_ITS_COMMIT(1) {
+    OWNED_IS_SENT_BEFORE_ITS_COMMIT(74) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.GIVEN && active(master, Stage.READY).equals(Optional.of(migration))) {
@@ -70,13 +70,13 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_DROPS_A_COMPLETE_COPY(1) {
+    THE_TARGET_DROPS_A_COMPLETE_COPY(4) {
         @Override
         public void onBrokenLink(Master master) {
             active(master, Stage.READY).ifPresent(ready -> master.receive(SlotMessage.of(Kind.ABORT, ready)));
         }
     },
-    ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT(1) {
+    ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT(86) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && isIdle(master, migration) && migration.id().epoch() < master.epoch) {
@@ -84,7 +84,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    ABORT_IS_SENT_FOR_A_LATER_EPOCH(1) {
+    ABORT_IS_SENT_FOR_A_LATER_EPOCH(158) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.READY && isIdle(master, migration) && master.committed.isPresent()) {
@@ -92,7 +92,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_ACCEPTS_AN_OLD_VERSION(1) {
+    THE_TARGET_ACCEPTS_AN_OLD_VERSION(161) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             if (kind == Kind.BEGIN
@@ -104,19 +104,19 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    THE_TARGET_IMPORTS_OVER_OLD_KEYS(1) {
+    THE_TARGET_IMPORTS_OVER_OLD_KEYS(5) {
         @Override
         public boolean counts(SlotRecord record, int slot) {
             return record.owners().slotsOf(record.shard()).contains(slot);
         }
     },
-    A_NEW_MASTER_IGNORES_OLD_LEASES(1) {
+    A_NEW_MASTER_IGNORES_OLD_LEASES(19) {
         @Override
         public boolean waitsForLeases() {
             return false;
         }
     },
-    AN_INHERITED_GIVEN_IGNORES_OLD_LEASES(1) {
+    AN_INHERITED_GIVEN_IGNORES_OLD_LEASES(1806) {
         @Override
         public void beforeTick(Master master) {
             active(master, Stage.GIVEN)
@@ -124,19 +124,19 @@ enum SlotBug implements Tampering {
                     .ifPresent(given -> master.send(Kind.GIVEN, given));
         }
     },
-    THE_SOURCE_CLEANS_UP_BEFORE_OWNED(1) {
+    THE_SOURCE_CLEANS_UP_BEFORE_OWNED(7) {
         @Override
         public SlotSet garbage(SlotRecord record) {
             return record.garbage().union(record.at(Stage.GIVEN).map(Migration::slots).orElse(SlotSet.EMPTY));
         }
     },
-    AN_UNPROVEN_RECORD_IS_TRUSTED(1) {
+    AN_UNPROVEN_RECORD_IS_TRUSTED(26) {
         @Override
         public boolean trusts(SlotRecord record) {
             return !record.isAbsent();
         }
     },
-    A_FROZEN_TARGET_ACTS_ON_GIVEN(1) {
+    A_FROZEN_TARGET_ACTS_ON_GIVEN(238) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             SlotRecord record = master.record();
@@ -145,7 +145,7 @@ enum SlotBug implements Tampering {
             }
         }
     },
-    A_ROUND_NAMES_NO_EPOCHS(1) {
+    A_ROUND_NAMES_NO_EPOCHS(263) {
         @Override
         public SlotCommand received(Master master, SlotCommand command) {
             return switch (command) {
@@ -155,7 +155,7 @@ enum SlotBug implements Tampering {
             };
         }
     },
-    A_SHARD_THAT_LOOKS_EMPTY_IS_DELETED(1) {
+    A_SHARD_THAT_LOOKS_EMPTY_IS_DELETED(2) {
         @Override
         public List<ShardingAction> actions(ShardingView view, List<ShardingAction> decided) {
             List<ShardingAction> actions = new ArrayList<>(decided);
@@ -172,7 +172,7 @@ enum SlotBug implements Tampering {
             return actions;
         }
     },
-    READY_IS_SENT_ONLY_ONCE(1) {
+    READY_IS_SENT_ONLY_ONCE(5) {
         @Override
         public boolean repeats(Kind kind) {
             return kind != Kind.READY;
