@@ -114,6 +114,11 @@ clients: build ## Test the node with redis-py, ioredis, node-redis and go-redis,
 	@config/clients/dead-master
 	@config/clients/frameworks/run
 
+.PHONY: clients-shards
+clients-shards: build ## Run Redis Cluster clients through a resharding and a failover, with and without TLS (ARGS=--help: options).
+	@config/shards/clients $(ARGS)
+	@config/shards/clients --tls $(ARGS)
+
 .PHONY: bench
 bench: build ## Measure the node against Valkey 9.1 and Redis 8.8 in the same run, about 20 minutes (ARGS=--help: options).
 	@config/bench/throughput $(ARGS)
@@ -150,6 +155,10 @@ bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers,
 bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, about five minutes (ARGS=--help: options).
 	@config/bench/sets $(ARGS)
 
+.PHONY: bench-shards
+bench-shards: build ## Measure a sharded set against a Valkey 9.1 cluster in the same run (ARGS=--help: options).
+	@config/shards/bench $(ARGS)
+
 .PHONY: bench-planned
 bench-planned: build ## Measure how planned changes affect a Jedis pool, about ten minutes (ARGS="3 drain": rounds, changes).
 	@$(MVN) -q test-compile
@@ -169,6 +178,11 @@ torture: build ## Inject faults into sets under load for 15 minutes, and check e
 torture-nodes: build ## Fail the Kubernetes nodes of `make cluster` under load, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile
 	@config/torture/nodes $(ARGS)
+
+.PHONY: torture-shards
+torture-shards: build ## Kill masters and the operator at each step of a slot migration, and check every write (ARGS=--help: options).
+	@python3 -B -m unittest discover -qbs config/shards
+	@config/shards/torture $(ARGS)
 
 .PHONY: tree-kills
 tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, and check that no full sync occurs.

@@ -9,8 +9,8 @@ class Refused(Exception):
 class Connection:
     """Any failure of the connection is an OSError."""
 
-    def __init__(self, port, timeout=60.0):
-        self.socket = socket.create_connection(("127.0.0.1", port), timeout=timeout)
+    def __init__(self, port, timeout=60.0, host="127.0.0.1"):
+        self.socket = socket.create_connection((host, port), timeout=timeout)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.replies = self.socket.makefile("rb", 1 << 20)
 

@@ -1,0 +1,43 @@
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.cluster.RedisClusterClient;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisCluster;
+
+/// The Jedis and Lettuce workloads of config/shards/clients.
+record Cluster(String host, int port, boolean usesTls, String script) {
+    public static void main(String[] arguments) throws InterruptedException {
+        var cluster =
+                new Cluster(arguments[1], Integer.parseInt(arguments[2]), arguments[3].equals("tls"), arguments[4]);
+        UnaryOperator<String> step = arguments[0].equals("jedis") ? cluster.jedis() : cluster.lettuce();
+        while (true) {
+            for (String key : List.of(arguments).subList(5, arguments.length)) {
+                try {
+                    System.out.println("ok " + key + " " + step.apply(key));
+                } catch (RuntimeException failure) {
+                    System.out.println("error " + failure);
+                }
+                Thread.sleep(10);
+            }
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Most applications still use JedisCluster.
+    private UnaryOperator<String> jedis() {
+        var config = DefaultJedisClientConfig.builder().ssl(usesTls).build();
+        var client = new JedisCluster(Set.of(new HostAndPort(host, port)), config);
+        return key -> client.incr(key) + " " + client.eval(script, 1, key) + " "
+                + client.mget(key, key + ":absent").getFirst();
+    }
+
+    private UnaryOperator<String> lettuce() {
+        var uri = RedisURI.Builder.redis(host, port).withSsl(usesTls).build();
+        var client = RedisClusterClient.create(uri).connect().sync();
+        return key -> client.incr(key) + " " + client.eval(script, ScriptOutputType.VALUE, key) + " "
+                + client.mget(key, key + ":absent").getFirst().getValue();
+    }
+}

@@ -1,0 +1,131 @@
+"""Runs client libraries and Redis's tools against a sharded set, and records their results.
+
+A library's workload gets the arguments `name host port plain|tls script key...`. For each key in turn it runs INCR,
+reads the key with the script and with MGET, and prints `ok key` with the three replies, or `error ...`.
+"""
+
+import functools
+import os
+import runpy
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+
+from local_shards import HOST, LocalShards
+from local_tls import LocalTls
+from routing import spread_keys
+from sentinels import ROOT
+from sharded_set import repeating
+
+INSTALLER = runpy.run_path(str(ROOT / "config/clients/run"))
+LIBRARIES = {"jedis": "java", "lettuce": "java", "redis-py": "python", "ioredis": "node", "go-redis": "go"}
+NAMES = [*LIBRARIES, "redis-cli", "redis-benchmark"]
+SCRIPT = "return redis.call('GET', KEYS[1])"
+KEYS = 32
+TOOL_TIMEOUT_SECONDS = 20
+
+
+@functools.cache
+def install(language: str) -> tuple[list[str], dict[str, str]]:
+    tool, installer = INSTALLER["LANGUAGES"][language]
+    if not shutil.which(tool):
+        sys.exit(f"{tool} not found: install it, or choose other clients with --clients")
+    return installer(INSTALLER["HOME"] / language, "cluster")
+
+
+@dataclass
+class Endpoint:
+    servers: LocalShards
+    tls: LocalTls | None
+
+    def run_tool(self, tool: str, *arguments: str, text: str = "") -> tuple[bool, list[str]]:
+        """Returns whether the tool succeeded, and its output."""
+        tls = ["--tls", "--cacert", str(self.tls.ca)] if self.tls else []
+        command = [tool, "-h", HOST, "-p", str(self.servers.port), *tls, *arguments]
+        try:
+            done = subprocess.run(command, input=text, text=True, capture_output=True, timeout=TOOL_TIMEOUT_SECONDS)
+        except subprocess.TimeoutExpired:
+            return False, [f"no result after {TOOL_TIMEOUT_SECONDS} s"]
+        return done.returncode == 0, (done.stdout + done.stderr).splitlines()
+
+
+@dataclass
+class Results:
+    successes: int = 0
+    errors: list[str] = field(default_factory=list)
+    wrong_replies: list[str] = field(default_factory=list)
+    unacknowledged_increments: int = 0
+
+
+class Client:
+    def __init__(self, name: str, endpoint: Endpoint) -> None:
+        self.name = name
+        self.endpoint = endpoint
+        self.counters = {f"{{{tag}}}{name}": 0 for tag in spread_keys(KEYS)}
+        self.results = Results()
+        self.streak = 0
+
+    def has_reached_all_shards(self) -> bool:
+        """Whether it has used all keys since the last error. The tools report a whole run at once, hence two passes."""
+        return self.streak >= 2 * KEYS
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        tool = self._run_cli if self.name == "redis-cli" else self._run_benchmark
+        with self._library() if self.name in LIBRARIES else repeating(tool, 0.1):
+            yield
+
+    @contextmanager
+    def _library(self) -> Iterator[None]:
+        servers, tls = self.endpoint.servers, self.endpoint.tls
+        command, variables = install(LIBRARIES[self.name])
+        arguments = [self.name, HOST, str(servers.port), "tls" if tls else "plain", SCRIPT, *self.counters]
+        environment = {**os.environ, **variables, **(tls.variables if tls else {})}
+        with (servers.directory / f"{self.name}.log").open("w") as log:
+            process = subprocess.Popen(
+                command + arguments, env=environment, text=True, stdout=subprocess.PIPE, stderr=log
+            )
+
+        def read() -> None:
+            for line in process.stdout or ():
+                self._record(line.strip())
+
+        with process, repeating(read, 0.1):
+            try:
+                yield
+            finally:
+                process.kill()
+
+    def _run_cli(self) -> None:
+        _, lines = self.endpoint.run_tool("redis-cli", "-c", text="".join(f"INCR {key}\n" for key in self.counters))
+        replies = [line for line in lines if not line.startswith("-> Redirected")]
+        if len(replies) == KEYS and all(map(str.isdigit, replies)):
+            for key, reply in zip(self.counters, replies):
+                self._record(f"ok {key} {reply}")
+        else:
+            self._record(f"error {[reply for reply in replies if not reply.isdigit()][:1]}")
+
+    def _run_benchmark(self) -> None:
+        succeeded, lines = self.endpoint.run_tool("redis-benchmark", "--cluster", "-q", "-t", "set,get", "-n", "1000")
+        if succeeded:
+            self.results.successes += 1
+            self.streak += KEYS
+        else:
+            self._record(f"error {lines[-2:]}")
+
+    def _record(self, line: str) -> None:
+        if not line.startswith("ok "):
+            self.results.errors.append(line)
+            self.streak = 0
+            return
+        _, key, count, *reads = line.split()
+        expected = self.counters[key] + 1
+        if int(count) < expected or any(read != count for read in reads):
+            self.results.wrong_replies.append(f"expected {expected}, got: {line}")
+        self.results.unacknowledged_increments += max(0, int(count) - expected)
+        self.results.successes += 1
+        self.counters[key] = int(count)
+        self.streak += 1

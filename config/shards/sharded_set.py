@@ -1,0 +1,129 @@
+"""A sharded set under test. Its state is read from the data nodes, which also works while the operator is down."""
+
+import json
+import os
+import signal
+import threading
+import time
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+from data_node import DataNode
+from resp import Refused
+from routing import SLOTS
+from sentinels import wait_until
+
+NAME = "orders"
+UNAVAILABLE = (OSError, Refused)
+
+
+@contextmanager
+def repeating(step: Callable[[], object], pause_seconds: float) -> Iterator[None]:
+    """Repeats a step on a thread. An unavailable server is ignored; other exceptions are raised after the block."""
+    stopped = threading.Event()
+    failures: list[Exception] = []
+
+    def repeat() -> None:
+        while not failures and not stopped.wait(pause_seconds):
+            try:
+                step()
+            except UNAVAILABLE:
+                time.sleep(0.005)
+            except Exception as failure:
+                failures.append(failure)
+
+    thread = threading.Thread(target=repeat, daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        stopped.set()
+        thread.join()
+        if failures:
+            raise failures[0]
+
+
+class ShardedSet(ABC):
+    refresh_seconds = 0.25
+
+    def __init__(self, shards: int, template: dict[str, Any]) -> None:
+        self.shards = shards
+        self.template = template
+        self.nodes: list[DataNode] = []
+        self.masters: dict[int, DataNode] = {}
+
+    @abstractmethod
+    def start(self) -> None: ...
+
+    @abstractmethod
+    def stop(self) -> None: ...
+
+    @abstractmethod
+    def apply(self, manifest: str) -> None: ...
+
+    @abstractmethod
+    def discover(self) -> list[DataNode]:
+        """Returns the running data nodes."""
+
+    @abstractmethod
+    def kill_operator(self) -> None:
+        """Sends SIGKILL at once. The operator is restarted."""
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        try:
+            self.start()
+            with repeating(self._refresh, self.refresh_seconds):
+                self.await_settled()
+                yield
+        finally:
+            self.stop()
+
+    def scale(self, shards: int) -> None:
+        self.shards = shards
+        header = {"apiVersion": "redisreplicaset.io/v1alpha1", "kind": "RedisShardedSet", "metadata": {"name": NAME}}
+        self.apply(json.dumps({**header, "spec": {"shards": shards, "template": self.template}}))
+
+    def kill_master(self, shard: int) -> None:
+        os.kill(self.masters[shard].pid, signal.SIGKILL)
+
+    def members(self, shard: int) -> list[DataNode]:
+        return [node for node in self.nodes if node.shard == shard]
+
+    def is_healthy(self, shard: int) -> bool:
+        """Whether all members are intact voters, so that the shard may lose one."""
+        with suppress(KeyError, *UNAVAILABLE):
+            master = self.masters[shard].status()
+            members = [node.status() for node in self.members(shard)]
+            current = [each for each in members if each["intact"] and each["historyEpoch"] == master["committedEpoch"]]
+            return master["role"] == "master" and len(current) == len(master["voters"]) == self.template["replicas"]
+        return False
+
+    def is_settled(self) -> bool:
+        """Whether exactly the desired shards run, healthy and with equal shares of the slots."""
+        desired = set(range(self.shards))
+        with suppress(KeyError, *UNAVAILABLE):
+            reports = [self.masters[shard].report() for shard in desired]
+            return (
+                {node.shard for node in self.nodes} == desired
+                and all(each.is_idle and abs(each.slot_count() - SLOTS / self.shards) < 1 for each in reports)
+                and all(map(self.is_healthy, desired))
+                and len({node.report().fields["map"] for node in self.nodes}) == 1
+                and reports[0].fields["map"] != ""
+            )
+        return False
+
+    def await_settled(self) -> None:
+        wait_until(f"{self.shards} healthy shards with equal shares of the slots", self.is_settled, 0.25)
+
+    def _refresh(self) -> None:
+        known = {node.pid: node for node in self.nodes}
+        self.nodes = [known.get(node.pid, node) for node in self.discover()]
+        masters = {}
+        for node in self.nodes:
+            with suppress(*UNAVAILABLE):
+                if node.status()["role"] == "master":
+                    masters[node.shard] = node
+        self.masters = masters

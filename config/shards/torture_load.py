@@ -1,0 +1,143 @@
+"""The torture test's writes, and the check of the data afterwards."""
+
+import itertools
+import random
+import time
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+
+from data_node import DataNode
+from history import Ack, History, Violation
+from resp import Connection, Refused
+from routing import call, slot_of, spread_keys
+from sentinels import wait_until
+from sharded_set import ShardedSet, repeating
+
+LISTS = 512
+PIPELINE = 50
+PROBES = 10
+BULK_PIPELINE = 1000
+REJECTIONS = {"MOVED", "TRYAGAIN", "CLUSTERDOWN", "READONLY", "LOADING", "NOREPLICAS", "MASTERDOWN"}
+
+
+class Load:
+    def __init__(self, servers: ShardedSet, static_keys: int, rate: int) -> None:
+        self.servers = servers
+        self.rate = rate
+        self.static_keys = [f"static:{number}" for number in range(static_keys)]
+        self.keys = spread_keys(LISTS)
+        self.histories = {key: History() for key in self.keys}
+        self.values = itertools.count()
+        self.writers: list[Writer] = []
+
+    def acknowledged(self) -> int:
+        return sum(len(history.acknowledged) for history in self.histories.values())
+
+    def errors(self) -> Counter[str]:
+        return sum((writer.errors for writer in self.writers), Counter())
+
+    @contextmanager
+    def running(self, max_shards: int) -> Iterator[None]:
+        for link, keys in self._static_batches():
+            if errors := set(link.ask_all([("SET", key, key) for key in keys])) - {b"OK"}:
+                raise errors.pop()
+        self.writers = [Writer(self, shard, direct) for shard in range(max_shards) for direct in (False, True)]
+        with ExitStack() as threads:
+            for writer in self.writers:
+                threads.enter_context(repeating(writer.write, 0))
+            yield
+
+    def violations(self) -> Iterator[Violation]:
+        """Requires a settled set without writers."""
+        masters = list(self.servers.masters.values())
+        owners = Counter(slot for master in masters for slot in master.report().slots())
+        for key in self.keys:
+            if (count := owners[slot_of(key)]) != 1:
+                yield Violation("TWO_WRITERS" if count else "LOST", f"slot {slot_of(key)} has {count} owners")
+        for master in masters:
+            yield from self._list_violations(master)
+        for link, keys in self._static_batches():
+            for key, value in zip(keys, link.ask_all([("GET", key) for key in keys])):
+                if value != key.encode():
+                    yield Violation("LOST", f"{key} is {value!r}")
+        extra = sum(call(master.connect(), "DBSIZE") for master in masters) - len(self.static_keys) - LISTS
+        if extra > 0:
+            yield Violation("RESURRECTED", f"DBSIZE counts {extra} keys too many")
+
+    def _list_violations(self, master: DataNode) -> Iterator[Violation]:
+        replicas = [node for node in self.servers.members(master.shard) if node is not master]
+        offset = master.status()["offset"]
+        wait_until("the replicas to catch up", lambda: all(node.status()["offset"] >= offset for node in replicas))
+        links = [node.connect() for node in (master, *replicas)]
+        for link in links:
+            call(link, "READONLY")
+        for key in owned_by(master, self.keys):
+            stored, *copies = [list(map(int, call(link, "LRANGE", key, 0, -1))) for link in links]
+            for kind, detail in self.histories[key].violations(stored, copies):
+                yield Violation(kind, f"{key} in slot {slot_of(key)}: {detail}")
+
+    def _static_batches(self) -> Iterator[tuple[Connection, list[str]]]:
+        for master in self.servers.masters.values():
+            link, keys = master.connect(), owned_by(master, self.static_keys)
+            for first in range(0, len(keys), BULK_PIPELINE):
+                yield link, keys[first : first + BULK_PIPELINE]
+
+
+def owned_by(master: DataNode, keys: list[str]) -> list[str]:
+    slots = master.report().slots()
+    return [key for key in keys if slot_of(key) in slots]
+
+
+class Writer:
+    """Writes to one shard, at its announced address or directly to its master, and never retries a write.
+
+    It follows no redirect. Each pipeline has keys that the shard accepted before, and PROBES keys of any slot, so a
+    shard is offered writes for a slot before it receives the slot and after it gives the slot away.
+    """
+
+    def __init__(self, load: Load, shard: int, is_direct: bool) -> None:
+        self.load = load
+        self.shard = shard
+        self.is_direct = is_direct
+        self.link: Connection | None = None
+        self.accepted: set[str] = set()
+        self.errors: Counter[str] = Counter()
+
+    def write(self) -> None:
+        masters = self.load.servers.masters
+        time.sleep(PIPELINE * 2 * max(1, len(masters)) / self.load.rate)
+        if self.link:
+            self._send_pipeline(self.link)
+        elif master := masters.get(self.shard):
+            self.link = master.connect(None if self.is_direct else master.announced_address())
+
+    def _send_pipeline(self, link: Connection) -> None:
+        keys = random.choices(list(self.accepted), k=PIPELINE) if self.accepted else []
+        keys += random.choices(self.load.keys, k=PROBES)
+        random.shuffle(keys)
+        writes = [(key, next(self.load.values)) for key in keys]
+        for key, value in writes:
+            self.load.histories[key].unknown.add(value)
+        try:
+            link.send(*(("RPUSH", *write) for write in writes))
+            for key, value in writes:
+                self._record(key, value, link.read())
+        except OSError:
+            self.errors["disconnected"] += 1
+            self.link = None
+        if not self.accepted and self.is_direct:  # The data node may have become a replica.
+            self.link = None
+
+    def _record(self, key: str, value: int, reply: int | Refused) -> None:
+        history = self.load.histories[key]
+        if isinstance(reply, int):
+            history.acknowledged.append(Ack(value, reply, self.shard))
+            history.unknown.remove(value)
+            self.accepted.add(key)
+            return
+        code = str(reply).split()[0]
+        self.errors[code] += 1
+        if code in REJECTIONS:
+            history.unknown.remove(value)
+            self.accepted.discard(key)
