@@ -1,10 +1,11 @@
 """Runs client libraries and Redis's tools against a sharded set, and records their results.
 
-A library's workload gets the arguments `name host port plain|tls script key...`. For each key in turn it runs INCR,
+A library's workload gets the arguments `name host port plain|tls script`. For each key on its input it runs INCR,
 reads the key with the script and with MGET, and prints `ok key` with the three replies, or `error ...`.
 """
 
 import functools
+import itertools
 import os
 import runpy
 import shutil
@@ -67,6 +68,7 @@ class Client:
         self.counters = {f"{{{tag}}}{name}": 0 for tag in spread_keys(KEYS)}
         self.results = Results()
         self.streak = 0
+        self.is_idle = False
 
     def has_reached_all_shards(self) -> bool:
         """Whether it has used all keys since the last error. The tools report a whole run at once, hence two passes."""
@@ -82,18 +84,21 @@ class Client:
     def _library(self) -> Iterator[None]:
         servers, tls = self.endpoint.servers, self.endpoint.tls
         command, variables = install(LIBRARIES[self.name])
-        arguments = [self.name, HOST, str(servers.port), "tls" if tls else "plain", SCRIPT, *self.counters]
+        arguments = [self.name, HOST, str(servers.port), "tls" if tls else "plain", SCRIPT]
         environment = {**os.environ, **variables, **(tls.variables if tls else {})}
         with (servers.directory / f"{self.name}.log").open("w") as log:
             process = subprocess.Popen(
-                command + arguments, env=environment, text=True, stdout=subprocess.PIPE, stderr=log
+                command + arguments, env=environment, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log
             )
 
-        def read() -> None:
-            for line in process.stdout or ():
-                self._record(line.strip())
+        keys = itertools.cycle(self.counters)
 
-        with process, repeating(read, 0.1):
+        def step() -> None:
+            if process.stdout and not self.is_idle:
+                print(next(keys), file=process.stdin, flush=True)
+                self._record(process.stdout.readline().strip() or "error: the workload exited")
+
+        with repeating(step, 0.01):
             try:
                 yield
             finally:

@@ -1,7 +1,6 @@
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.cluster.RedisClusterClient;
-import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -10,18 +9,15 @@ import redis.clients.jedis.JedisCluster;
 
 /// The Jedis and Lettuce workloads of config/shards/clients.
 record Cluster(String host, int port, boolean usesTls, String script) {
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) {
         var cluster =
                 new Cluster(arguments[1], Integer.parseInt(arguments[2]), arguments[3].equals("tls"), arguments[4]);
         UnaryOperator<String> step = arguments[0].equals("jedis") ? cluster.jedis() : cluster.lettuce();
-        while (true) {
-            for (String key : List.of(arguments).subList(5, arguments.length)) {
-                try {
-                    System.out.println("ok " + key + " " + step.apply(key));
-                } catch (RuntimeException failure) {
-                    System.out.println("error " + failure);
-                }
-                Thread.sleep(10);
+        for (String key = IO.readln(); key != null; key = IO.readln()) {
+            try {
+                IO.println("ok " + key + " " + step.apply(key));
+            } catch (RuntimeException failure) {
+                IO.println("error " + failure);
             }
         }
     }

@@ -1,8 +1,8 @@
 // The ioredis workload of config/shards/clients.
-const { setTimeout: pause } = require("node:timers/promises");
+const readline = require("node:readline");
 const { Cluster } = require("ioredis");
 
-const [host, port, transport, script, ...keys] = process.argv.slice(3);
+const [host, port, transport, script] = process.argv.slice(3);
 const client = new Cluster([{ host, port }], transport === "tls" ? { redisOptions: { tls: {} } } : {});
 const report = (error) => console.log(`error ${error.message}`);
 
@@ -13,12 +13,4 @@ async function step(key) {
   console.log(`ok ${key} ${count} ${scripted} ${read}`);
 }
 
-async function main() {
-  for (let i = 0; ; i++) {
-    await step(keys[i % keys.length]).catch(report);
-    await pause(10);
-  }
-}
-
-client.on("error", report);
-main();
+readline.createInterface({ input: process.stdin }).on("line", (key) => step(key).catch(report));

@@ -2,26 +2,26 @@
 package main
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"crypto/tls"
 	"fmt"
 	"net"
 	"os"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
 func main() {
-	host, port, transport, script, keys := os.Args[2], os.Args[3], os.Args[4], os.Args[5], os.Args[6:]
+	host, port, transport, script := os.Args[2], os.Args[3], os.Args[4], os.Args[5]
 	options := &redis.ClusterOptions{Addrs: []string{net.JoinHostPort(host, port)}}
 	if transport == "tls" {
 		options.TLSConfig = &tls.Config{}
 	}
 	ctx, client := context.Background(), redis.NewClusterClient(options)
-	for i := 0; ; i++ {
-		key := keys[i%len(keys)]
+	for keys := bufio.NewScanner(os.Stdin); keys.Scan(); {
+		key := keys.Text()
 		count := client.Incr(ctx, key)
 		scripted := client.Eval(ctx, script, []string{key})
 		read := client.MGet(ctx, key, key+":absent")
@@ -30,6 +30,5 @@ func main() {
 		} else {
 			fmt.Println("ok", key, count.Val(), scripted.Val(), read.Val()[0])
 		}
-		time.Sleep(10 * time.Millisecond)
 	}
 }
