@@ -88,7 +88,12 @@ class Client:
         environment = {**os.environ, **variables, **(tls.variables if tls else {})}
         with (servers.directory / f"{self.name}.log").open("w") as log:
             process = subprocess.Popen(
-                command + arguments, env=environment, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log
+                command + arguments,
+                env=environment,
+                text=True,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=log,
             )
 
         keys = itertools.cycle(self.counters)

@@ -20,6 +20,7 @@ from sharded_set import UNAVAILABLE, ShardedSet, repeating
 STEPS = ("copy", "ready", "given", "owned", "cleanup")
 VICTIMS = ("source", "target", "operator")
 MAX_STEP_SECONDS = 8
+COPY_PAUSE_SECONDS = 0.2
 POLL_SECONDS = 0.02
 
 
@@ -39,7 +40,13 @@ class Migration:
         """Enters the block when the migration is at the step."""
         with ExitStack() as source_pause, ExitStack() as target_pause:
             if step == "ready":
-                target_pause.enter_context(self._commits_paused(self.target))
+                # The copy also waits for the target's replicas, so they resume briefly until it is complete.
+                for _ in range(int(MAX_STEP_SECONDS / COPY_PAUSE_SECONDS)):
+                    target_pause.close()
+                    target_pause.enter_context(self._commits_paused(self.target))
+                    time.sleep(COPY_PAUSE_SECONDS)
+                    if self._step() not in ("copy", None):
+                        break
             elif step != "copy":
                 source_pause.enter_context(self._commits_paused(self.source))
                 self._await("given")
@@ -79,15 +86,18 @@ class Migration:
 
     @contextmanager
     def _commits_paused(self, master: DataNode) -> Iterator[None]:
-        links = [node.connect() for node in self.servers.members(master.shard) if node is not master]
+        links = []
         try:
-            for link in links:
-                call(link, "CLIENT", "PAUSE", 2000 * MAX_STEP_SECONDS, "WRITE")
+            for node in self.servers.members(master.shard):
+                with suppress(*UNAVAILABLE):
+                    if node is not master:
+                        links.append(node.connect())
+                        call(links[-1], "CLIENT", "PAUSE", 2000 * MAX_STEP_SECONDS, "WRITE")
             yield
         finally:
             for link in links:
                 with suppress(OSError):
-                    link.send(("CLIENT", "UNPAUSE"))
+                    link.ask("CLIENT", "UNPAUSE")
 
 
 class MigrationKills:
@@ -98,7 +108,7 @@ class MigrationKills:
     ) -> None:
         self.servers = servers
         self.log = log
-        self.planned = [(step, victim) for victim, step in itertools.product(victims, steps)]
+        self.planned = list(itertools.product(steps, victims))
         self.done: set[tuple[str, str]] = set()
         self.claimed: set[tuple[str, str]] = set()
         self.lock = threading.Lock()
