@@ -15,6 +15,9 @@ import java.util.Set;
 final class ShardedController implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
+    /// How long a shutdown waits for a start that is under way.
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
+
     private final ShardedSetReconciler reconciler;
     private final ApiServerWait crd;
     private final Operator operator;
@@ -46,7 +49,12 @@ final class ShardedController implements AutoCloseable {
     @Override
     public void close() {
         crd.cancel();
-        starter.interrupt();
+        try {
+            // The SDK does not stop an instance that is still starting.
+            starter.join(START_TIMEOUT.toMillis());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         operator.stop();
         reconciler.close();
     }

@@ -71,13 +71,18 @@ record OperatedShardedSet(OperatedNamespace here, String name) {
     }
 
     OperatedSet shard(int index) {
-        return new OperatedSet(here.set().client(), here.set().namespace(), ShardSets.name(resource().require(), index));
+        String shard = ShardSets.name(resource().require(), index);
+        return new OperatedSet(here.set().client(), here.set().namespace(), shard);
     }
 
     void awaitPhase(Phase phase, String reason) {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             RedisShardedSet set = resource().require();
             RedisShardedSetStatus status = set.getStatus();
+            if (status.phaseReason().contains("is not owned by this set")) {
+                // A reconcile that was under way can create an object after its owner's deletion.
+                collectGarbage();
+            }
             assertThat(status.observedGeneration()).isEqualTo(set.getMetadata().getGeneration());
             assertThat(status.phase()).as("%s", status).isEqualTo(phase);
             assertThat(status.phaseReason()).contains(reason);

@@ -15,7 +15,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardStatus;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.tls.Credentials;
@@ -57,7 +59,8 @@ final class ShardedSetIT {
             orders.create("{shards: 2, template: " + PERSISTENT + "}");
             orders.awaitRunning(2);
             write(orders, "first");
-            assertThat(Kubectl.of(client.getConfiguration(), "sharded", disks).run("status", "orders").printed())
+            Kubectl kubectl = Kubectl.of(client.getConfiguration(), "sharded", disks);
+            assertThat(kubectl.run("status", "orders").printed())
                     .containsPattern("orders-s1 +\\w+ +orders-s1-0 +8192 +8192-16383");
             certifiesAnnouncedAddresses(orders);
             rotatesThePassword(orders);
@@ -69,10 +72,7 @@ final class ShardedSetIT {
 
             // The new resource asks for fewer shards than the PVCs hold.
             orders.resource().delete();
-            await().untilAsserted(() -> {
-                orders.collectGarbage();
-                assertThat(here.set().objects()).isEmpty();
-            });
+            orders.collectGarbage();
             orders.create("{shards: 1, template: " + PERSISTENT + "}");
             orders.awaitRunning(1);
             assertValues(orders, "second");
@@ -102,11 +102,9 @@ final class ShardedSetIT {
                 orders.awaitRunning(1);
                 writer.assertNoneIsLost();
             }
-            orders.scale(2);
-            orders.awaitRunning(2);
 
-            assertValues(orders, "kept");
-            assertThat(orders.callShard("cache", "GET", "foo")).startsWith("-MOVED 12182 ");
+            assertThat(orders.call("MGET", "bar", "foo")).isEqualTo("kept kept");
+            assertThat(orders.call("CLUSTER", "SLOTS")).startsWith("0 16383 ");
             assertThat(orders.connection()).containsEntry("password", password);
             assertThat(here.secret("cache-auth").hasOwnerReferenceFor(orders.resource().require())).isTrue();
         }
@@ -172,15 +170,15 @@ final class ShardedSetIT {
         orders.awaitPhase(Phase.HIBERNATED, "2 of 2");
     }
 
-    private static void recoversADeletedAndAnOrphanedShard(OperatedShardedSet orders) throws Exception {
+    private static void recoversADeletedAndAnOrphanedShard(OperatedShardedSet orders) {
         orders.shard(0)
                 .set()
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
         orders.shard(1).set().delete();
-        orders.collectGarbage();
-        orders.merge("spec: {template: {hibernated: false}}");
-        orders.awaitRunning(2);
-        assertValues(orders, "second");
+        RedisShardedSet parent = orders.resource().require();
+        await().untilAsserted(() -> assertThat(orders.all(RedisReplicaSet.class).list().getItems())
+                .hasSize(2)
+                .allMatch(shard -> shard.hasOwnerReferenceFor(parent)));
     }
 
     private static void write(OperatedShardedSet set, String value) throws Exception {

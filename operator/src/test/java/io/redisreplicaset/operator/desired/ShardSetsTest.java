@@ -121,6 +121,14 @@ final class ShardSetsTest {
                 .containsExactly("spec.shard");
     }
 
+    @Test
+    void later_shards_read_the_password_of_the_adopted_set() {
+        RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 2, adopt: cache}");
+
+        assertThat(NodeSecret.reference(ShardSets.set(parent, 1)))
+                .isEqualTo(NodeSecret.reference(SpecYaml.set("cache", "{}")));
+    }
+
     private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {
         return List.of(NodeVolumes.pvc(set, 0).orElseThrow());
     }

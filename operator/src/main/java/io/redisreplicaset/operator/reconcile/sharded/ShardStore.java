@@ -91,10 +91,12 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
 
     /// Validation is strict, because an outdated CRD would silently drop `spec.shard`.
     private void create(RedisReplicaSet desired) {
-        remember(env.client()
+        RedisReplicaSet created = env.client()
                 .resource(desired)
                 .fieldValidation(FieldValidateable.Validation.STRICT)
-                .create());
+                .create();
+        env.metrics().wrote("shard");
+        cache.handleRecentResourceCreate(ResourceID.fromResource(created), created);
     }
 
     /// An earlier shard keeps its spec here, and gets the template when its turn comes.
@@ -156,17 +158,15 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
                 .build();
         KubernetesClient client = env.client();
         String json = client.getKubernetesSerialization().asJson(patch);
-        remember(client.resource(shard).patch(strict, json));
-    }
-
-    /// Makes a write visible to the next reconcile, which may run before the informer delivers it.
-    private void remember(RedisReplicaSet written) {
-        ResourceID id = ResourceID.fromResource(written);
-        cache.get(id)
-                .ifPresentOrElse(
-                        cached -> cache.handleRecentResourceUpdate(id, written, cached),
-                        () -> cache.handleRecentResourceCreate(id, written));
+        RedisReplicaSet patched = client.resource(shard).patch(strict, json);
         env.metrics().wrote("shard");
+        // The next reconcile may run before the informer delivers this write. A newly adopted set is not cached yet.
+        ResourceID id = ResourceID.fromResource(shard);
+        if (cache.get(id).isPresent()) {
+            cache.handleRecentResourceUpdate(id, patched, shard);
+        } else {
+            cache.handleRecentResourceCreate(id, patched);
+        }
     }
 
     private Resource<RedisReplicaSet> resource(RedisShardedSet parent, int index) {

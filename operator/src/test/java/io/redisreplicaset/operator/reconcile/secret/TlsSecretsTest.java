@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.reconcile.FakeSecrets;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.tls.Credentials;
 import io.redisreplicaset.operator.tls.TestCertificates;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +53,30 @@ final class TlsSecretsTest {
         assertThat(api.stored).containsOnlyKeys("cache-tls-ca", "cache-tls-nodes");
         assertThat(second.isUsable()).isTrue();
         assertThat(second.wanted()).isEqualTo(first.deployed());
+    }
+
+    @Test
+    void an_adopted_set_keeps_its_ca_and_gets_a_certificate_only_for_a_new_address() {
+        Credentials before = readByANewOperator(OWN, NOW).deployed().orElseThrow();
+        RedisShardedSet parent = SpecYaml.shardedSet("orders", "{shards: 1, adopt: cache, template: {tls: {}}}");
+        NamedSecrets named = new NamedSecrets(api.client(), new OperatorMetrics(new SimpleMeterRegistry()));
+        new SharedSecrets(named, InstantSource.fixed(NOW)).refresh(parent);
+        RedisReplicaSet shard = OWN.withSpec(ShardSets.set(parent, 0).getSpec(), 2);
+
+        Credentials issued = certified(shard, "10.0.0.7", "fd00::7");
+
+        assertThat(issued.authorities()).isEqualTo(before.authorities());
+        assertThat(certified(shard, "fd00::7").leaf()).isEqualTo(issued.leaf());
+        assertThat(certified(shard, "fd00::8").leaf()).isNotEqualTo(issued.leaf());
+    }
+
+    private Credentials certified(RedisReplicaSet shard, String... addresses) {
+        TlsSecrets secrets = readByANewOperator(shard, NOW);
+        secrets.certify(TlsSecret.ipNames(List.of(addresses), List.of()));
+        secrets.read(shard, false, NOW);
+        Credentials wanted = secrets.wanted().orElseThrow();
+        secrets.deploy(shard, wanted);
+        return wanted;
     }
 
     @Test
