@@ -18,7 +18,7 @@ final class SlotCleanup {
     private final ShardParts parts;
     private final Keyspace keyspace;
     private SlotSet slots = SlotSet.EMPTY;
-    private boolean hasWork;
+    private long keysLeft;
     private int database;
     private long cursor;
     private long deletedKeys;
@@ -31,11 +31,11 @@ final class SlotCleanup {
     /// Replaces the slots to delete. The scan wraps around, so it need not start over.
     void retarget(SlotSet garbage) {
         slots = garbage;
-        hasWork = keyspace.keysIn(slots) > 0;
+        keysLeft = keyspace.keysIn(slots);
     }
 
     boolean hasWork() {
-        return hasWork;
+        return keysLeft > 0;
     }
 
     void runSlice() {
@@ -45,9 +45,10 @@ final class SlotCleanup {
         } while (cursor != 0 && parts.env().clock().nanos() - deadline < 0);
         if (cursor == 0) {
             database = (database + 1) % keyspace.databaseCount();
+            // A flush may have deleted some of the keys.
+            keysLeft = keyspace.keysIn(slots);
         }
-        hasWork = keyspace.keysIn(slots) > 0;
-        if (!hasWork) {
+        if (!hasWork()) {
             parts.env().log().notice("Deleted " + deletedKeys + " keys of slots that this shard does not serve");
             deletedKeys = 0;
         }
@@ -70,6 +71,7 @@ final class SlotCleanup {
             StoredKey key = from.find(name);
             if (key != null) {
                 from.remove(key);
+                keysLeft--;
                 deletedKeys++;
                 parts.stats().dirty++;
             }

@@ -66,8 +66,8 @@ final class SlotImport implements WriteObserver {
         if (!from.equals(sender) || !migrationId.equals(migration.id().toString())) {
             return true;
         }
-        if (parts.memoryLimits().use().isOverLimit()) {
-            checkMemory();
+        checkMemory();
+        if (failure.isPresent() || parts.memoryLimits().use().isOverLimit()) {
             return failure.isPresent();
         }
         engine.beginUpstreamBurst();

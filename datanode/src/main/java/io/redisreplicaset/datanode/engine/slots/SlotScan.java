@@ -68,7 +68,9 @@ final class SlotScan implements SnapshotScheduler.Listener {
     @Override
     public void failed(SnapshotFailure why) {
         isCancelled = true;
-        onFailure.accept("the source's snapshot ended early: " + why.reason());
+        // The scheduler blames the disk for any job that makes no progress.
+        String reason = why.kind() == SnapshotFailure.Kind.DISK ? "the target stopped taking data" : why.reason();
+        onFailure.accept("the source's snapshot ended early: " + reason);
     }
 
     @Override
