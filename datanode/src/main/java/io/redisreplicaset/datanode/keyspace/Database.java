@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.value.CollectionValue;
 import io.redisreplicaset.datanode.value.Encoding;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -203,6 +204,10 @@ public final class Database {
     /// @param visitor receives one reused object for all keys, and must not modify the database
     public long scan(long cursor, Consumer<StoredKey> visitor) {
         return table.scan(cursor, record -> visitor.accept(scratchView.of(record)));
+    }
+
+    long scanRecords(long cursor, IntConsumer visitor) {
+        return table.scan(cursor, visitor);
     }
 
     /// A uniformly random key; null if the database is empty.

@@ -248,15 +248,60 @@ final class SlotMigrationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, FLUSHDB, flush", "false, FLUSHALL, flush"})
-    void a_flush_on_either_side_ends_the_copy(boolean isOnSource, String command, String reason) {
+    @CsvSource({"true, FLUSHDB", "false, FLUSHALL"})
+    void a_flush_on_either_side_ends_the_copy(boolean isOnSource, String command) {
         repeat(10, "SET {a}# v");
         Migration migration = startStalled();
 
         ok(isOnSource ? source : target, command);
 
         assertThat(set.awaitOutcome(migration)).isFalse();
-        assertThat(set.report(source).get("failure")).contains(reason);
+        assertThat(set.report(source).get("failure")).contains("flush");
+    }
+
+    @Test
+    void a_blocking_save_ends_the_scan_instead_of_waiting_for_it() {
+        ok(source, "SET {a} v");
+        Migration migration = startStalled();
+        ok(source, "DEL {a}");
+
+        ok(source, "SAVE");
+
+        assertThat(set.awaitOutcome(migration)).isFalse();
+        assertThat(set.report(source).get("failure")).contains("blocking save");
+    }
+
+    @Test
+    void after_an_unproven_election_no_node_serves_slots_until_a_round() {
+        ok(source, "SET {a} v");
+        set.awaitReplicas(source);
+
+        set.elect(source, set.replica(source), false);
+        set.elect(source, set.replica(source), true);
+
+        assertThat(call(set.master(source), "GET {a}")).startsWith("-CLUSTERDOWN");
+        set.assign(source == 0 ? new String[] {"0-16383"} : new String[] {"0-8191", SLOTS.toString()});
+        assertThat(ok(source, "GET {a}")).isEqualTo("v");
+    }
+
+    @Test
+    void each_internal_user_is_limited_to_its_own_requests_and_bad_ones_are_explained() {
+        Member master = set.master(0);
+        assertThat(master.command("SLOTS", "other", "REPORT")).startsWith("-WRONGSET");
+        assertThat(master.command("SLOTS", MemberSet.SET_ID, "MAP", "x")).contains("not sealed");
+        assertThat(master.command("SLOTS", MemberSet.SET_ID, "FREEZE", "1", "x"))
+                .startsWith("-ERR term: expected");
+        assertThat(master.command("IMPORT", "1.1.1.1", "x")).startsWith("-NOPERM");
+        try (Wire link = master.client()) {
+            assertThat(link.callText("AUTH", "replicaset:shard", ShardedSet.LINK_PASSWORD))
+                    .isEqualTo("OK");
+            assertThat(link.callText("REPLICASET", "SLOTS", MemberSet.SET_ID, "REPORT"))
+                    .startsWith("-NOPERM");
+            assertThat(link.callText("REPLICASET", "MIGRATION", "END", "x")).startsWith("-ERR message: expected");
+            assertThat(link.callText("REPLICASET", "IMPORT", "1.1.1.1", "SET {b} v\r\n"))
+                    .isEqualTo("OK");
+        }
+        assertThat(ok(0, "EXISTS {b}")).isEqualTo("0");
     }
 
     enum Step {
@@ -295,11 +340,14 @@ final class SlotMigrationIT {
             case SOURCE_MASTER -> set.elect(source, set.replica(source), true);
             case TARGET_MASTER -> set.elect(target, set.replica(target), true);
         }
+        if (step == Step.COPYING) {
+            assertThat(set.awaitOutcome(migration)).isFalse();
+        }
         resume();
 
         int owner = set.awaitOutcome(migration) ? target : source;
-        if (isDecided || step == Step.COPYING) {
-            assertThat(owner).isEqualTo(isDecided ? target : source);
+        if (isDecided) {
+            assertThat(owner).isEqualTo(target);
         }
         assertThat(served(owner).intersection(SLOTS)).isEqualTo(SLOTS);
         assertThat(served(1 - owner).intersection(SLOTS)).isEqualTo(SlotSet.EMPTY);

@@ -233,7 +233,7 @@ final class MemberMachine {
         }
     }
 
-    /// Like [#applyOrThrow], for REPLICASET PROMOTE.
+    /// Like [#applyOrThrow], for REPLICASET PROMOTE. Only the marker that this call appends reads `isProven`.
     void applyPromotion(Outcome outcome, boolean isProven) {
         isElectionProven = isProven;
         applyOrThrow(outcome);

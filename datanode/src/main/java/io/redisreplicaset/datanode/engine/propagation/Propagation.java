@@ -166,6 +166,17 @@ public final class Propagation {
         }
     }
 
+    /// Buffers a command of a slot migration that was applied without the dispatcher.
+    public void gatherImported(int database, Request request) {
+        if (isOpen()) {
+            select(database);
+            gathered.add(request);
+        }
+        if (aofBuffer.takesChanges()) {
+            aofBuffer.next(database, false).add(request);
+        }
+    }
+
     private void select(int database) {
         if (database != streamDatabase) {
             (changes == 0 ? opening : gathered).add(SELECT, Ascii.bytes(Integer.toString(database)));

@@ -35,6 +35,7 @@ final class MasterSession {
     private final Deque<Uncommitted> uncommitted = new ArrayDeque<>();
     private @Nullable SlotExport outgoing;
     private @Nullable SlotImport incoming;
+    private @Nullable SlotCommand lastDeferred;
 
     /// @param onChange runs when the served, held or waiting slots may have changed
     MasterSession(ShardParts parts, MasterLinks links, MigrationLog log, SlotMaster machine, Runnable onChange) {
@@ -67,6 +68,9 @@ final class MasterSession {
         if (stream.mayAppend()) {
             apply(machine.execute(command, now()));
             noteCommits();
+        } else if (!command.equals(lastDeferred)) {
+            lastDeferred = command;
+            log.onDeferred();
         }
     }
 

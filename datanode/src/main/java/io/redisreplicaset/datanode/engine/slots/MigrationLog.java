@@ -40,6 +40,11 @@ final class MigrationLog {
         }
     }
 
+    void onDeferred() {
+        log.notice("The operator's change of slots must wait: this master is paused, isolated, following a source"
+                + " or running a script");
+    }
+
     void onBegin(SlotMessage begin) {
         beganNanos = clock.nanos();
         log.notice(nameOf(begin.migration()) + " begins: about " + begin.neededBytes() + " bytes in slots "

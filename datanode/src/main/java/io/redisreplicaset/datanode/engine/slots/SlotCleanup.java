@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.slots;
 
+import io.redisreplicaset.datanode.keyspace.BatchScan;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
@@ -12,11 +12,10 @@ import java.util.List;
 final class SlotCleanup {
     private static final byte[] UNLINK = Ascii.bytes("UNLINK");
     private static final long SLICE_NANOS = 1_000_000;
-    private static final int BATCH_KEYS = 32;
-    private static final int MAX_BATCH_SCAN_STEPS = 64;
 
     private final ShardParts parts;
     private final Keyspace keyspace;
+    private final BatchScan scan;
     private SlotSet slots = SlotSet.EMPTY;
     private long keysLeft;
     private int database;
@@ -26,6 +25,7 @@ final class SlotCleanup {
     SlotCleanup(ShardParts parts) {
         this.parts = parts;
         this.keyspace = parts.dataset().keyspace();
+        this.scan = new BatchScan(keyspace.memory());
     }
 
     /// Replaces the slots to delete. The scan wraps around, so it need not start over.
@@ -56,27 +56,19 @@ final class SlotCleanup {
 
     private void deleteBatch(Database from) {
         List<byte[]> names = new ArrayList<>();
-        int steps = 0;
-        do {
-            cursor = from.scan(cursor, key -> {
-                if (slots.contains(key.hashSlot())) {
-                    names.add(key.bytes());
-                }
-            });
-        } while (cursor != 0 && names.size() < BATCH_KEYS && ++steps < MAX_BATCH_SCAN_STEPS);
+        cursor = scan.scan(from, cursor, key -> {
+            if (slots.contains(key.hashSlot())) {
+                names.add(key.bytes());
+                from.remove(key);
+            }
+        });
+        keyspace.endCommand();
         if (names.isEmpty()) {
             return;
         }
-        for (byte[] name : names) {
-            StoredKey key = from.find(name);
-            if (key != null) {
-                from.remove(key);
-                keysLeft--;
-                deletedKeys++;
-                parts.stats().dirty++;
-            }
-            keyspace.endCommand();
-        }
+        keysLeft -= names.size();
+        deletedKeys += names.size();
+        parts.stats().dirty += names.size();
         names.addFirst(UNLINK);
         parts.writePath().propagation().gather(from.index(), names.toArray(byte[][]::new));
         parts.writePath().propagation().commit(true);

@@ -32,6 +32,7 @@ final class SlotImport implements WriteObserver {
     private final StreamReader reader;
     private final RespWriter discarded = new RespWriter();
     private Optional<MigrationFailure> failure = Optional.empty();
+    private boolean wasStringBatch;
 
     /// @param sender the connection on which `BEGIN` arrived
     /// @param takesCode whether to take the source's functions and scripts. A shard with slots has its own
@@ -132,7 +133,14 @@ final class SlotImport implements WriteObserver {
 
     private void apply(Request request) {
         switch (request.is(0, "select") ? WriteFilter.Scope.MIGRATING : filter.scopeOf(request)) {
-            case MIGRATING -> execute(request).ifPresent(this::onUnapplied);
+            case MIGRATING -> {
+                wasStringBatch = StringBatchImport.accepts(request);
+                if (!wasStringBatch) {
+                    execute(request).ifPresent(this::onUnapplied);
+                } else if (!StringBatchImport.apply(parts, client.database(), request)) {
+                    failForMemory();
+                }
+            }
             case FUNCTIONS, SCRIPTS -> {
                 if (takesCode) {
                     execute(request).filter(failed -> !isRepeatedChange(failed)).ifPresent(this::onUnapplied);
@@ -164,7 +172,8 @@ final class SlotImport implements WriteObserver {
     private final class CommandApplier implements StreamReader.Applier {
         @Override
         public int prefetchRequests(byte[] buffer, int from, int to) {
-            return engine.prefetch(client, buffer, from, to);
+            // A batch of strings prefetches its own keys, and is usually followed by another.
+            return wasStringBatch ? from : engine.prefetch(client, buffer, from, to);
         }
 
         @Override

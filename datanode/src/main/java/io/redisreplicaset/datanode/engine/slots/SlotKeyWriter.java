@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.slots;
 
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.keyspace.StringBatchInserter;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.persistence.rdb.DumpPayload;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
@@ -18,7 +19,6 @@ final class SlotKeyWriter implements KeyWriter {
     private static final byte[] MSET = Ascii.bytes("MSET");
     private static final byte[] SET = Ascii.bytes("SET");
     private static final byte[] PXAT = Ascii.bytes("PXAT");
-    private static final int BATCH_KEYS = 32;
     private static final int PIECE_BYTES = 32 * 1024;
 
     /// Streams up to this size use RESTORE, which also keeps the idle times of their consumers.
@@ -85,7 +85,7 @@ final class SlotKeyWriter implements KeyWriter {
             out.bulk(expiryOf(key));
         } else {
             writeKeyAndValue(key, batch);
-            if (++batchKeys == BATCH_KEYS || batch.length() >= PIECE_BYTES) {
+            if (++batchKeys == StringBatchInserter.MAX_BATCH || batch.length() >= PIECE_BYTES) {
                 endBatch();
             }
         }
