@@ -20,6 +20,9 @@ public final class ClusterState {
     /// How long requests wait for the outcome of a handover before they get -TRYAGAIN.
     private static final long MAX_WAIT_NANOS = 1_000_000_000;
 
+    /// The same for a hold, which a healthy source ends sooner.
+    private static final long MAX_HOLD_NANOS = 3_000_000_000L;
+
     private final int shard;
     private final Keyspace keyspace;
     private final Invalidations invalidations;
@@ -30,7 +33,6 @@ public final class ClusterState {
     private SlotRecord record;
     private SlotSet held = SlotSet.EMPTY;
     private SlotSet waiting = SlotSet.EMPTY;
-    private boolean flushWaits;
 
     // Derived from the fields above by refresh().
     private SlotOwners owners = SlotOwners.UNASSIGNED;
@@ -90,23 +92,21 @@ public final class ClusterState {
     /// Applies a slot record, and the restrictions of a handover. A replica must call this before it applies the
     /// next command of the replication stream.
     ///
-    /// @param nextHeld served slots whose keys must not change. Their writes, and all scripts, wait without a limit
+    /// @param nextHeld served slots whose keys must not change. Their writes, and all scripts, wait
     /// @param nextWaiting slots whose owner is undecided. All their requests wait
-    /// @param nextFlushWaits whether writes without keys, such as FLUSHALL, wait
-    public void serve(SlotRecord next, SlotSet nextHeld, SlotSet nextWaiting, boolean nextFlushWaits) {
-        boolean isSameWait = nextWaiting.equals(waiting) && nextFlushWaits == flushWaits;
-        if (isSameWait && nextHeld.equals(held) && next.equals(record)) {
+    public void serve(SlotRecord next, SlotSet nextHeld, SlotSet nextWaiting) {
+        boolean isSameWait = nextWaiting.equals(waiting) && nextHeld.equals(held);
+        if (isSameWait && next.equals(record)) {
             return;
         }
         if (!isSameWait) {
-            waitEndNanos = nanos.getAsLong() + MAX_WAIT_NANOS;
+            waitEndNanos = nanos.getAsLong() + (nextHeld.isEmpty() ? MAX_WAIT_NANOS : MAX_HOLD_NANOS);
             isWaitOver = false;
         }
         mustRecheckClients |= !nextWaiting.containsAll(waiting);
         record = next;
         held = nextHeld;
         waiting = nextWaiting;
-        flushWaits = nextFlushWaits;
         refresh();
     }
 
@@ -124,7 +124,7 @@ public final class ClusterState {
         servedBits = served.toBitSet();
         owners = map.map(known -> known.ownersGiven(record)).orElse(SlotOwners.UNASSIGNED);
         isUp = isBeingAdopted || (record.isConfirmed() && !record.isAbsent());
-        isHandingOver = flushWaits || !held.isEmpty() || !waiting.isEmpty();
+        isHandingOver = !held.isEmpty() || !waiting.isEmpty();
         isSingleShard = served.equals(SlotSet.ALL) && !isHandingOver && !hasOtherShards;
         keyspace.filterSlots(record.hidden(), held);
         version++;

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.dispatch;
 
-import io.redisreplicaset.datanode.command.cluster.ClusterErrors;
 import io.redisreplicaset.datanode.command.cluster.ClusterState;
 import io.redisreplicaset.datanode.command.spec.CommandFlag;
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
@@ -43,7 +42,8 @@ final class ScriptSlots {
         }
         if (slot == SlotFinder.NO_KEYS) {
             if (cluster.isHandingOver() && SlotRouter.isKeylessWrite(spec)) {
-                throw ClusterErrors.tryAgain();
+                // Not -TRYAGAIN: a client would repeat the script's earlier writes.
+                throw new ErrorReply("ERR Script attempted '" + spec.name() + "' during a handover of hash slots");
             }
         } else if (!isSingleShard) {
             requireSlot(spec, slot);

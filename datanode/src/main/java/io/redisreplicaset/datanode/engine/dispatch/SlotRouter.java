@@ -54,10 +54,7 @@ final class SlotRouter {
     }
 
     private boolean mustWait(EffectiveFlags flags, int slot) {
-        if (!flags.isQueued() && isHeld(flags, slot)) {
-            return true;
-        }
-        boolean waits = cluster.waiting().contains(slot) || hasKeylessWrite(flags);
+        boolean waits = cluster.waiting().contains(slot) || hasKeylessWrite(flags) || isHeld(flags, slot);
         if (waits && cluster.isWaitOver()) {
             throw ClusterErrors.tryAgain();
         }
@@ -66,7 +63,10 @@ final class SlotRouter {
 
     /// All scripts are held, because one may write keys that it does not declare, or outlast the hold.
     private boolean isHeld(EffectiveFlags flags, int slot) {
-        if (flags.has(CommandFlag.RUNS_SCRIPT) || hasKeylessWrite(flags)) {
+        if (flags.isQueued()) {
+            return false;
+        }
+        if (flags.has(CommandFlag.RUNS_SCRIPT)) {
             return !cluster.held().isEmpty();
         }
         return cluster.held().contains(slot) && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.MAY_REPLICATE));

@@ -117,7 +117,7 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         SlotSet waiting = session == null ? SlotSet.EMPTY : session.machine().waiting();
         boolean isHolding = !held.isEmpty() || !waiting.isEmpty();
         log.holding(isHolding);
-        cluster.serve(store.current(), held, waiting, isHolding);
+        cluster.serve(store.current(), held, waiting);
     }
 
     // ---- Commands

@@ -67,17 +67,17 @@ final class ShardUnderTest {
     }
 
     void serve(SlotRecord record) {
-        cluster.serve(record, SlotSet.EMPTY, SlotSet.EMPTY, false);
+        cluster.serve(record, SlotSet.EMPTY, SlotSet.EMPTY);
         node.runIteration();
     }
 
     void hold(SlotSet slots) {
-        cluster.serve(LOWER_HALF, slots, SlotSet.EMPTY, true);
+        cluster.serve(LOWER_HALF, slots, SlotSet.EMPTY);
         node.runIteration();
     }
 
     void awaitOwner(SlotRecord record, SlotSet slots) {
-        cluster.serve(record, SlotSet.EMPTY, slots, true);
+        cluster.serve(record, SlotSet.EMPTY, slots);
         node.runIteration();
     }
 

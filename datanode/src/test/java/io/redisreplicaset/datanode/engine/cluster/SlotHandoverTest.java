@@ -28,7 +28,7 @@ final class SlotHandoverTest {
         shard.node.advanceTime(1900);
         assertThat(writer.received() + script.received() + flusher.received()).isEmpty();
 
-        shard.cluster.serve(LOWER_HALF, SlotSet.EMPTY, SlotSet.EMPTY, false);
+        shard.cluster.serve(LOWER_HALF, SlotSet.EMPTY, SlotSet.EMPTY);
         assertThat(shard.node.engine.maySleepNanos()).isZero();
         shard.node.runIteration();
         assertThat(writer.received()).isEqualTo(":1");
@@ -67,7 +67,7 @@ final class SlotHandoverTest {
         shard.awaitOwner(LOWER_HALF, SLOT_OF_A);
         ClientUnderTest early = shard.waiting("GET a");
         client.sendPipeline("MULTI", "GET b", "FLUSHDB", "EXEC");
-        assertThat(shard.ask("EVAL", "return redis.call('flushall')", "0")).startsWith("-TRYAGAIN");
+        assertThat(shard.ask("EVAL", "return redis.call('flushall')", "0")).startsWith("-ERR Script attempted");
         shard.node.advanceTime(999);
         assertThat(early.received() + client.received()).isEmpty();
 
@@ -103,5 +103,16 @@ final class SlotHandoverTest {
         assertThat(client.send("SCAN 0")).isEqualTo("[\"0\", [\"{b}h\"]]");
         assertThat(client.send("SET b 2")).as("waits instead of failing with -OOM").isEmpty();
         assertThat(shard.node.takePropagated()).isEmpty();
+    }
+
+    @Test
+    void a_hold_that_never_ends_gives_tryagain_after_three_seconds() {
+        shard.hold(SLOT_OF_B);
+        ClientUnderTest writer = shard.waiting("INCR b");
+        shard.node.advanceTime(3000);
+
+        assertThat(writer.received()).startsWith("-TRYAGAIN");
+        assertThat(shard.ask("EVAL return 0")).startsWith("-TRYAGAIN");
+        assertThat(shard.ask("GET b")).isEqualTo("nil");
     }
 }

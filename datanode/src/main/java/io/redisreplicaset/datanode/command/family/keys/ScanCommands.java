@@ -113,16 +113,18 @@ final class ScanCommands {
         }
         long visible = in.database().visibleSize();
         if (visible > 0 && visible < in.database().size()) {
-            replyFirstVisibleKey(in);
+            replyNextVisibleKey(in);
         } else {
             in.reply().nil();
         }
     }
 
-    /// The fallback of RANDOMKEY for a shard that stores mostly hidden keys.
-    private static void replyFirstVisibleKey(Invocation in) {
+    /// The fallback of RANDOMKEY for a shard that stores mostly hidden keys: scans on from a random bucket.
+    private static void replyNextVisibleKey(Invocation in) {
         List<byte[]> found = new ArrayList<>();
-        long cursor = 0;
+        // One step turns any number into a valid cursor, to which the scan returns after a full cycle.
+        long start = in.database().scan(ThreadLocalRandom.current().nextLong(), _ -> {});
+        long cursor = start;
         do {
             in.spend(1);
             cursor = in.database().scan(cursor, key -> {
@@ -130,7 +132,7 @@ final class ScanCommands {
                     found.add(key.bytes());
                 }
             });
-        } while (cursor != 0 && found.isEmpty());
+        } while (cursor != start && found.isEmpty());
         if (found.isEmpty()) {
             in.reply().nil();
         } else {
