@@ -99,6 +99,9 @@ final class LocalSet implements SetRuntime {
     /// function, and `report` applies it.
     private UnaryOperator<RedisReplicaSetStatus> describeChanges = UnaryOperator.identity();
 
+    /// The generation that the last [#advanceChanges] worked on.
+    private long advancedGeneration;
+
     LocalSet(
             LocalOptions options,
             RedisReplicaSet set,
@@ -280,7 +283,8 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public void advanceChanges(ClusterView view) {
-        SetCondition configured = profiles.reconcile(view, set.getMetadata().getGeneration());
+        advancedGeneration = set.getMetadata().getGeneration();
+        SetCondition configured = profiles.reconcile(view, advancedGeneration);
         SourceSync.Result sourced =
                 source.reconcile(set, view, state.state().status().source(), wakeup);
         describeChanges = status -> sourced.describe()
@@ -289,7 +293,12 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public void report(ClusterView view, FailoverStep step) {
-        long generation = set.getMetadata().getGeneration();
+        long generation = advancedGeneration;
+        if (!view.intent().equals(intent())) {
+            // The spec has changed since the view was built, so another reconcile follows. A status from this view
+            // would show the new spec as applied, and a roll-out would move on to the next shard.
+            return;
+        }
         State now = state.state();
         RedisReplicaSetStatus status =
                 StatusReport.of(now.status(), view, step, generation, "redisreplicaset.io/set=" + setName());

@@ -128,7 +128,7 @@ final class LocalShardedSet implements ShardedSetRuntime {
             shards.put(index, shard);
             shard.workload().start();
         } catch (LocalRunException refused) {
-            throw new UncheckedIOException(new IOException(refused.getMessage()));
+            throw new UncheckedIOException(new IOException(refused.getMessage(), refused));
         } catch (InterruptedException wanted) {
             Thread.currentThread().interrupt();
         }

@@ -50,6 +50,7 @@ public record RuntimeShard(
 
     boolean isReady() {
         return !isDeleting()
+                && resource.getStatus().readyReplicas() > 0
                 && resource.getStatus().conditions().stream()
                         .anyMatch(each -> each.type() == ConditionType.READY && each.status() == ConditionStatus.TRUE);
     }

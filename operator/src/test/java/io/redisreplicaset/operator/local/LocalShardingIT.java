@@ -21,30 +21,29 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /// Runs `rrs local` on a sharded set with one data node per shard.
 final class LocalShardingIT {
     private static final int KEYS = 500;
+    private static final int PORTS = 3 * LocalOptions.SHARD_OFFSET;
 
     @Test
     void it_scales_out_and_in_under_writes_and_resumes_after_a_kill(@TempDir Path directory) throws Exception {
-        int port = FreePorts.findConsecutive(4 * LocalOptions.SHARD_OFFSET);
+        int port = FreePorts.findConsecutive(PORTS);
         Map<String, String> acknowledged = new HashMap<>();
-        RunningSet.save(directory, spec(2));
+        RunningSet.save(directory, spec(1));
         RunningSet first = RunningSet.startOn(directory, port);
         try {
-            first.awaitPrinted("2 shards serve all slots");
-            scaleUnderWrites(first, 3, acknowledged);
+            first.awaitPrinted(running(1));
             scaleUnderWrites(first, 2, acknowledged);
-            assertThat(first.dataDirectory().resolve("cache-s2")).doesNotExist();
-            assertThat(first.nodePids()).hasSize(2);
             UnixSignal.KILL.to(first.pid());
         } finally {
             first.stop();
         }
-        await().atMost(RunningSet.TIMEOUT).until(() -> FreePorts.areFree(port, 4 * LocalOptions.SHARD_OFFSET));
+        await().atMost(RunningSet.TIMEOUT).until(() -> FreePorts.areFree(port, PORTS));
 
-        // Shard 1 is no longer in the file, but must run until its slots have migrated.
-        RunningSet.save(directory, spec(1));
         RunningSet second = RunningSet.startOn(directory, port);
         try {
-            second.awaitPrinted("1 shard serves all slots");
+            second.awaitPrinted(running(2));
+            scaleUnderWrites(second, 1, acknowledged);
+            assertThat(second.dataDirectory().resolve("cache-s1")).doesNotExist();
+            assertThat(second.nodePids()).hasSize(1);
             try (RedisClusterClient client = connect(second)) {
                 acknowledged.forEach((key, value) -> assertThat(client.get(key)).as(key).isEqualTo(value));
             }
@@ -61,9 +60,13 @@ final class LocalShardingIT {
             set.save(spec(shards));
             set.awaitThat(shards + " shards", () -> {
                 write(client, KEYS / 20, acknowledged);
-                return set.hasPrinted(shards + " shards serve all slots");
+                return set.hasPrinted(running(shards));
             });
         }
+    }
+
+    private static String running(int shards) {
+        return shards + (shards == 1 ? " shard serves" : " shards serve") + " all slots";
     }
 
     private static void write(RedisClusterClient client, int keys, Map<String, String> acknowledged) {

@@ -57,6 +57,7 @@ final class FakeShard extends FakeRuntime {
                 .phase(phase)
                 .phaseReason("it is " + phase.word())
                 .replicas(NODES)
+                .readyReplicas(NODES)
                 .updatedReplicas(NODES)
                 .condition(new SetCondition(ConditionType.READY, ready, phase.word(), "", Instant.EPOCH, generation))
                 .build());

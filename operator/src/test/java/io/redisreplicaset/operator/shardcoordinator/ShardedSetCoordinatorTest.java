@@ -214,6 +214,25 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void hibernation_cancels_a_migration_and_reaches_all_shards_at_once() {
+        FakeShardedSet set = new FakeShardedSet();
+        set.masters.stallsCopies = true;
+        for (int shards : List.of(1, 2)) {
+            set.apply("shards: " + shards + ", template: {persistence: {enabled: true}}");
+            set.run(A_WHILE);
+        }
+        assertThat(set.status.migrations()).hasSize(1);
+
+        set.apply("shards: 2, template: {persistence: {enabled: true}, hibernated: true}");
+        set.run(A_WHILE);
+
+        assertThat(set.status.migrations()).isEmpty();
+        assertThat(set.updated).containsExactly(0, 1);
+        set.shards.values().forEach(shard -> shard.report(Phase.HIBERNATED));
+        set.runUntil(Phase.HIBERNATED);
+    }
+
+    @Test
     void an_adopted_set_stays_alone_until_all_its_nodes_are_in_cluster_mode() {
         FakeShardedSet set = new FakeShardedSet();
         set.refusesCreation = true;
