@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Creates, updates and deletes the replica sets of the shards. A write that fails does not hold up the others.
 final class ShardLifecycle {
@@ -29,6 +31,9 @@ final class ShardLifecycle {
     /// The failed writes that are still wanted, by their description.
     private final Map<String, Failure> failures = new TreeMap<>();
 
+    /// When each draining shard may be deleted, by UID. A restart of the operator begins the wait again.
+    private Map<String, Instant> drainedAt = Map.of();
+
     ShardLifecycle(ShardedSetRuntime runtime, Runnable wake) {
         this.runtime = runtime;
         this.wake = wake;
@@ -36,10 +41,22 @@ final class ShardLifecycle {
 
     /// Makes the writes that are due, and returns a message for each one that is failing.
     List<String> reconcile(ShardedSetSnapshot set, ShardingStep step) {
+        Instant ofNewDrain = set.view().now().plus(set.drainPeriod());
+        drainedAt = set.shards().stream()
+                .filter(set::isDraining)
+                .collect(Collectors.toMap(RuntimeShard::uid, shard -> drainedAt.getOrDefault(shard.uid(), ofNewDrain)));
         Map<String, Runnable> writes = writes(set, step);
         failures.keySet().retainAll(writes.keySet());
         writes.forEach((what, write) -> attempt(what, write, set.view().now()));
         return failures.values().stream().map(Failure::message).toList();
+    }
+
+    /// Returns when the next retry or deletion is due, or `latest` if that is sooner.
+    Instant nextReconcile(Instant now, Instant latest) {
+        return Stream.concat(failures.values().stream().map(Failure::retryAt), drainedAt.values().stream())
+                .filter(due -> due.isAfter(now) && due.isBefore(latest))
+                .min(Instant::compareTo)
+                .orElse(latest);
     }
 
     private Map<String, Runnable> writes(ShardedSetSnapshot set, ShardingStep step) {
@@ -48,7 +65,9 @@ final class ShardLifecycle {
         Map<String, Runnable> writes = new LinkedHashMap<>();
         for (ShardingAction action : step.actions()) {
             if (action instanceof ShardingAction.Delete(int index, String uid) && staying.remove(index) != null) {
-                writes.put("delete " + ShardSets.name(parent, index), () -> runtime.deleteShard(index, uid));
+                if (!set.view().now().isBefore(drainedAt.getOrDefault(uid, Instant.MIN))) {
+                    writes.put("delete " + ShardSets.name(parent, index), () -> runtime.deleteShard(index, uid));
+                }
             }
         }
         for (int index : set.view().shardsToRun()) {

@@ -41,6 +41,8 @@ final class ShardMapBuilder {
         SlotLayout layout = set.layout();
         Set<Integer> listed = new HashSet<>(layout.shards());
         listed.addAll(set.view().state().members());
+        // A draining shard stays in the map, or its subscribers would silently miss messages.
+        set.shards().stream().filter(set::isDraining).forEach(shard -> listed.add(shard.index()));
         for (RuntimeShard shard : set.shards()) {
             shard.announced().ifPresent(address -> entries.put(shard.index(), entry(shard, address)));
         }

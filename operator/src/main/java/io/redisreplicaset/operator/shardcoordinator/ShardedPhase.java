@@ -99,8 +99,14 @@ record ShardedPhase(Phase phase, String reason) {
                 updating(set).or(() -> set.shards().stream()
                         .filter(shard -> shard.index() >= set.view().intent().shards())
                         .findFirst()
-                        .map(shard -> new ShardedPhase(Phase.SCALING, "deleting " + shard.name())));
+                        .map(shard -> new ShardedPhase(Phase.SCALING, removal(set, shard))));
         };
+    }
+
+    private static String removal(ShardedSetSnapshot set, RuntimeShard shard) {
+        return set.isDraining(shard)
+                ? shard.name() + " redirects its clients for " + set.drainPeriod().toSeconds() + " s before deletion"
+                : "deleting " + shard.name();
     }
 
     private static Optional<ShardedPhase> updating(ShardedSetSnapshot set) {

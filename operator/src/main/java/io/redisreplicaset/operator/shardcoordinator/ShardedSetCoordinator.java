@@ -155,7 +155,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         if (!mayDefer(set, step, status)) {
             store(set, status, save);
         }
-        return failures.isEmpty() ? next : Collections.min(List.of(next, now.plus(ShardLifecycle.RETRY)));
+        Instant latest = failures.isEmpty() ? next : Collections.min(List.of(next, now.plus(ShardLifecycle.RETRY)));
+        return lifecycle.nextReconcile(now, latest);
     }
 
     private static Duration pollInterval(ShardedSetSnapshot set, ShardingStep step) {

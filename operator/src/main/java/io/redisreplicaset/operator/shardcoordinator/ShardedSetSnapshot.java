@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.ShardingView;
 import io.redisreplicaset.operator.sharding.SlotLayout;
 import io.redisreplicaset.operator.sharding.SlotRanges;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -102,6 +103,19 @@ final class ShardedSetSnapshot {
     /// Whether the set in `spec.adopt` is not yet a complete first shard. No other shard is created until it is.
     boolean isAdopting() {
         return isAdopting;
+    }
+
+    /// Whether a shard was released for deletion, but can still redirect clients that have an old slot map.
+    boolean isDraining(RuntimeShard shard) {
+        return shard.uid().equals(view.state().retired().get(shard.index()))
+                && shard.index() >= view.intent().shards()
+                && !shard.isDeleting()
+                && shard.master().isPresent();
+    }
+
+    /// How long a shard drains before it is deleted.
+    Duration drainPeriod() {
+        return Duration.ofSeconds(resource.getSpec().template().terminationGracePeriodSeconds());
     }
 
     boolean isPaused() {

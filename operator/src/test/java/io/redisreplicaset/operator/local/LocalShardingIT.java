@@ -97,7 +97,7 @@ final class LocalShardingIT {
             metadata: {name: cache}
             spec:
               shards: %d
-              template: {replicas: 1, failover: {detectionTimeoutMillis: 5000}}
+              template: {replicas: 1, terminationGracePeriodSeconds: 1, failover: {detectionTimeoutMillis: 5000}}
             """.formatted(shards);
     }
 }

@@ -202,6 +202,24 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void an_emptied_shard_stays_in_the_map_for_the_grace_period_unless_it_is_wanted_again() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        FakeShard emptied = set.shard(1);
+
+        set.apply("shards: 1");
+        set.run(Duration.ofSeconds(29));
+
+        assertThat(set.status.phaseReason()).startsWith("catalog-s1 redirects its clients for 30 s");
+        assertThat(set.maps()).hasSize(6).allMatch(map -> map.contains("master 1 ") && map.contains("-16383:0:"));
+        set.apply("shards: 2");
+        assertThat(set.shard(1)).isNotSameAs(emptied);
+        set.runUntil(Phase.RUNNING);
+        set.apply("shards: 1");
+        set.run(Duration.ofSeconds(35));
+        assertBalanced(set, 1);
+    }
+
+    @Test
     void a_paused_set_only_pauses_its_shards() {
         FakeShardedSet set = FakeShardedSet.running(2);
         set.events.clear();
@@ -218,12 +236,12 @@ final class ShardedSetCoordinatorTest {
         FakeShardedSet set = new FakeShardedSet();
         set.masters.stallsCopies = true;
         for (int shards : List.of(1, 2)) {
-            set.apply("shards: " + shards + ", template: {persistence: {enabled: true}}");
+            set.apply("shards: " + shards + ", template: {persistence: {enabled: true, size: 1Gi}}");
             set.run(A_WHILE);
         }
         assertThat(set.status.migrations()).hasSize(1);
 
-        set.apply("shards: 2, template: {persistence: {enabled: true}, hibernated: true}");
+        set.apply("shards: 2, template: {persistence: {enabled: true, size: 1Gi}, hibernated: true}");
         set.run(A_WHILE);
 
         assertThat(set.status.migrations()).isEmpty();
