@@ -146,6 +146,7 @@ public enum Reason {
             Severity.WARNING,
             "The configured maxmemory does not fit the memory limit; a lower one is in force."),
     SHARD_CREATED("ShardCreated", Severity.NORMAL, "The RedisReplicaSet of a shard was created."),
+    SHARD_RECREATED("ShardRecreated", Severity.WARNING, "A shard that owns slots was missing; its keys may be lost."),
     SHARD_ADOPTED("ShardAdopted", Severity.NORMAL, "An existing RedisReplicaSet became a shard."),
     SHARD_JOINED("ShardJoined", Severity.NORMAL, "A new shard is in the routing map and can receive slots."),
     SHARD_UPDATED("ShardUpdated", Severity.NORMAL, "A shard's spec was changed to match the template."),

@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
@@ -65,6 +66,7 @@ public record RuntimeShard(
         return hasHadMaster()
                 && (!Objects.equals(resource.getMetadata().getGeneration(), status.observedGeneration())
                         || phase() == Phase.UPDATING
+                        || (phase() == Phase.RUNNING && isReady() && !ShardRollout.isSettled(resource))
                         || status.updatedReplicas() < status.replicas());
     }
 

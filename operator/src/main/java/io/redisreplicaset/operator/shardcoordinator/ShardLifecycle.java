@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingStep;
+import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 /// Creates, updates and deletes the replica sets of the shards. A write that fails does not hold up the others.
 final class ShardLifecycle {
     static final Duration RETRY = Duration.ofSeconds(5);
+    static final Duration MAX_FINISH_WAIT = Duration.ofMinutes(1);
 
     private record Failure(String message, Instant retryAt) {}
 
@@ -33,6 +36,8 @@ final class ShardLifecycle {
 
     /// When each draining shard may be deleted, by UID. A restart of the operator begins the wait again.
     private Map<String, Instant> drainedAt = Map.of();
+
+    private Optional<Instant> finishingSince = Optional.empty();
 
     ShardLifecycle(ShardedSetRuntime runtime, Runnable wake) {
         this.runtime = runtime;
@@ -73,28 +78,45 @@ final class ShardLifecycle {
         for (int index : set.view().shardsToRun()) {
             if (!set.isPaused() && !set.view().shards().containsKey(index)) {
                 String verb = ShardSets.isAdopted(parent, index) ? "adopt " : "create ";
-                writes.put(verb + ShardSets.name(parent, index), () -> create(parent, index));
+                writes.put(verb + ShardSets.name(parent, index), () -> create(set, index));
             }
         }
+        boolean isDelayed = delaysRollout(set, step);
         if (!set.updating().isEmpty()) {
-            ShardRollout.next(parent, staying, isResharding(set, step))
+            ShardRollout.next(parent, staying, isDelayed)
                     .forEach((index, desired) ->
                             writes.put("update " + ShardSets.name(parent, index), () -> update(index, desired)));
         }
         return writes;
     }
 
-    /// Work that waits for a shard that is down does not count, because the new template may be that shard's fix.
-    private static boolean isResharding(ShardedSetSnapshot set, ShardingStep step) {
-        return step.activity() == ShardingStep.Activity.MIGRATING
-                || (step.activity() == ShardingStep.Activity.ASSIGNING && set.haveAllMembersReported())
-                || set.reports().anyMatch(report -> report.running().isPresent());
+    /// Whether resharding delays a new template. A copy always does. A handover, cleanup or round does only for a
+    /// while, because it may be stuck on a problem that the template fixes.
+    private boolean delaysRollout(ShardedSetSnapshot set, ShardingStep step) {
+        Instant now = set.view().now();
+        boolean isCopying = set.reports().anyMatch(report -> report.running().isPresent());
+        boolean isFinishing = step.activity() == ShardingStep.Activity.MIGRATING
+                || (step.activity() == ShardingStep.Activity.ASSIGNING && set.haveAllMembersReported());
+        if (isCopying || !isFinishing) {
+            finishingSince = Optional.empty();
+            return isCopying;
+        }
+        Instant since = finishingSince.orElse(now);
+        finishingSince = Optional.of(since);
+        return now.isBefore(since.plus(MAX_FINISH_WAIT));
     }
 
-    private void create(RedisShardedSet parent, int index) {
+    private void create(ShardedSetSnapshot set, int index) {
         runtime.createShard(index);
-        if (!ShardSets.isAdopted(parent, index)) {
-            runtime.emit(Action.emit(Reason.SHARD_CREATED, "Created " + ShardSets.name(parent, index)));
+        String name = ShardSets.name(set.resource(), index);
+        SlotRanges slots = set.view().state().layout().slotsOf(index);
+        if (!slots.isEmpty()) {
+            runtime.emit(Action.emit(
+                    Reason.SHARD_RECREATED,
+                    name + " was missing and is created again. Unless its volumes were retained, the keys of its "
+                            + slots.size() + " slots are lost: " + slots));
+        } else if (!ShardSets.isAdopted(set.resource(), index)) {
+            runtime.emit(Action.emit(Reason.SHARD_CREATED, "Created " + name));
         }
     }
 

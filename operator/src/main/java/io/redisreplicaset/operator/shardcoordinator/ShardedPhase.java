@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.desired.ShardRollout;
+import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.sharding.ShardingStep;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import java.util.List;
@@ -28,9 +29,13 @@ record ShardedPhase(Phase phase, String reason) {
             return found;
         }
         String more = failures.size() > 1 ? " (and " + (failures.size() - 1) + " more)" : "";
-        return new ShardedPhase(
-                found.phase == Phase.RUNNING ? Phase.DEGRADED : found.phase,
-                failures.getFirst() + more + "; " + found.reason);
+        Phase retrying = found.phase == Phase.RUNNING ? Phase.DEGRADED : found.phase;
+        return failures.stream()
+                .map(Obstacle::of)
+                .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
+                .findFirst()
+                .map(refusal -> new ShardedPhase(Phase.BLOCKED, refusal.message() + more))
+                .orElseGet(() -> new ShardedPhase(retrying, failures.getFirst() + more + "; " + found.reason));
     }
 
     private static boolean isStuck(Phase phase) {
@@ -92,8 +97,8 @@ record ShardedPhase(Phase phase, String reason) {
     private static Optional<ShardedPhase> changing(ShardedSetSnapshot set, ShardingStep step) {
         return switch (step.activity()) {
             case BLOCKED -> found(Phase.BLOCKED, step.reason());
-            case ASSIGNING -> found(Phase.SCALING, step.reason());
-            case MIGRATING -> found(Phase.SCALING, set.view().slotsToMove() + " slots left; " + step.reason());
+            case ASSIGNING -> found(Phase.SCALING, waitingFor(set, step));
+            case MIGRATING -> found(Phase.SCALING, set.view().slotsToMove() + " slots left; " + waitingFor(set, step));
             case WAITING, SUSPENDED -> updating(set).or(() -> found(Phase.SCALING, waitingFor(set, step)));
             case BALANCED ->
                 updating(set).or(() -> set.shards().stream()

@@ -39,8 +39,8 @@ final class ShardedSetIT {
     /// A busy machine must not cause a failover. The isolation timeout delays each round, so it is short.
     private static final String FAILOVER = "failover: {detectionTimeoutMillis: 30000, isolationTimeoutMillis: 200}";
 
-    private static final String PERSISTENT =
-            "{replicas: 1, tls: {}, persistence: {enabled: true, size: 1Gi}, " + FAILOVER + "}";
+    private static final String PERSISTENT = "{replicas: 1, tls: {}, persistence: {enabled: true, size: 1Gi}, "
+            + "terminationGracePeriodSeconds: 3, " + FAILOVER + "}";
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

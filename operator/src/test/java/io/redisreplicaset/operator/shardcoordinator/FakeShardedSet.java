@@ -39,6 +39,7 @@ final class FakeShardedSet implements ShardedSetRuntime {
     final List<Integer> updated = new ArrayList<>();
     RedisShardedSetStatus status = RedisShardedSetStatus.EMPTY;
     boolean refusesCreation;
+    boolean stallsCommits;
     boolean hangsNextExchange;
     int conflicts;
     int statusWrites;
@@ -112,7 +113,9 @@ final class FakeShardedSet implements ShardedSetRuntime {
     void run(Duration duration) {
         for (long ticks = duration.dividedBy(TICK); ticks > 0; ticks--) {
             now = now.plus(TICK);
-            masters.tick();
+            if (!stallsCommits) {
+                masters.tick();
+            }
             runDueReconciles();
         }
     }
@@ -174,7 +177,7 @@ final class FakeShardedSet implements ShardedSetRuntime {
     @Override
     public void createShard(int index) {
         if (refusesCreation) {
-            throw new IllegalStateException("the name is taken");
+            throw new IllegalStateException("exceeded quota");
         }
         RedisReplicaSet resource = ShardSets.set(set, index);
         resource.getMetadata().setUid("uid-" + ++serial);

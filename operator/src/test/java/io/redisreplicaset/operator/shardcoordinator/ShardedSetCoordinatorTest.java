@@ -115,6 +115,7 @@ final class ShardedSetCoordinatorTest {
         set.signalChange();
         set.runUntil(Phase.RUNNING);
         assertBalanced(set, 4);
+        assertThat(set.events).containsOnlyOnce(Reason.SHARD_RECREATED);
 
         set.status = RedisShardedSetStatus.EMPTY;
         set.apply("shards: 2");
@@ -158,7 +159,8 @@ final class ShardedSetCoordinatorTest {
         set.apply("shards: 2");
         set.run(A_WHILE);
 
-        assertThat(set.status.phaseReason()).startsWith("cannot create catalog-s1: the name is taken");
+        assertThat(set.status.phaseReason()).startsWith("cannot create catalog-s1: exceeded quota");
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
         assertThat(set.trueConditions()).contains(ConditionType.OBSTRUCTED, ConditionType.MASTER_AVAILABLE);
         assertThat(set.events).containsOnlyOnce(Reason.RECONCILE_FAILED);
         set.refusesCreation = false;
@@ -217,6 +219,19 @@ final class ShardedSetCoordinatorTest {
         set.apply("shards: 1");
         set.run(Duration.ofSeconds(35));
         assertBalanced(set, 1);
+    }
+
+    @Test
+    void a_round_that_cannot_commit_delays_a_template_only_for_a_while() {
+        FakeShardedSet set = FakeShardedSet.running(1);
+        set.stallsCommits = true;
+        set.apply("shards: 2");
+
+        set.apply("shards: 2, template: {config: {timeout: '60'}}");
+        assertThat(set.updated).isEmpty();
+        set.run(ShardLifecycle.MAX_FINISH_WAIT);
+
+        assertThat(set.updated).containsExactly(0);
     }
 
     @Test
