@@ -72,7 +72,7 @@ spec:
                   message: "every key has the syntax of an annotation's, and none belongs to the operator"
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               setName:
-                description: "The RedisReplicaSet to back up, in the same namespace."
+                description: "The RedisReplicaSet or RedisShardedSet to back up, in the same namespace."
                 maxLength: 50
                 pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
                 type: string
@@ -235,13 +235,20 @@ spec:
                 - Running
                 type: string
               setUid:
-                description: UID of the RedisReplicaSet that is backed up.
+                description: UID of the set that is backed up.
                 maxLength: 64
                 type: string
               sha256:
                 description: "SHA-256 checksum of the RDB file, also stored in <path>.sha256."
                 maxLength: 64
                 type: string
+              shardNodes:
+                description: "For a RedisShardedSet, the data node of each shard that the backup is taken from. path and sha256 are then those of the manifest, and bytes is the total of all RDB files."
+                items:
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               startedAt:
                 description: "When the last attempt began. A completed backup holds every write that was acknowledged before that, unless a failover lost it."
                 format: date-time

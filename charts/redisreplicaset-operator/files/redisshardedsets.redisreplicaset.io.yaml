@@ -50,6 +50,244 @@ spec:
                 minLength: 1
                 pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
                 type: string
+              backup:
+                description: "Where backups go, when they are taken, and how many are kept. A backup has all shards as of one instant."
+                properties:
+                  jobMetadata:
+                    description: Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: Annotations to add.
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels to add.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                  keep:
+                    description: "The number of completed scheduled backups to keep; older ones are deleted from the store. On-demand backups are never deleted. Default: 7."
+                    format: int32
+                    maximum: 365
+                    minimum: 1
+                    type: integer
+                  schedule:
+                    description: "The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\". The first backup starts immediately. Default: on-demand backups only."
+                    maxLength: 128
+                    pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                    type: string
+                  store:
+                    description: The bucket or PVC that stores this set's backups.
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      s3:
+                        description: A bucket in S3 or an S3-compatible object store.
+                        properties:
+                          bucket:
+                            description: Name of the bucket. It must exist.
+                            maxLength: 63
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            type: string
+                          endpoint:
+                            description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                            maxLength: 253
+                            pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                            type: string
+                          kmsKeyId:
+                            description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                            maxLength: 1024
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                            type: string
+                          prefix:
+                            description: "Key prefix of new backups, for example clusters/prod."
+                            maxLength: 256
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                            type: string
+                          proxy:
+                            description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                            maxLength: 253
+                            pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
+                            type: string
+                          region:
+                            description: "The region that requests are signed for. Default: us-east-1."
+                            maxLength: 63
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            type: string
+                          secretName:
+                            description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          serverSideEncryption:
+                            description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                            maxLength: 63
+                            pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                            type: string
+                          serviceAccountName:
+                            description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          stsEndpoint:
+                            description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                            maxLength: 253
+                            pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                            type: string
+                          virtualHosted:
+                            description: "Puts the bucket into the host name instead of the path. Default: false."
+                            type: boolean
+                        required:
+                        - bucket
+                        type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .secretName
+                          message: is required unless serviceAccountName is set
+                          rule: has(self.secretName) || has(self.serviceAccountName)
+                        - fieldPath: .stsEndpoint
+                          message: needs serviceAccountName
+                          rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                        - fieldPath: .kmsKeyId
+                          message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                          rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
+                    type: object
+                    x-kubernetes-validations:
+                    - message: has either s3 or claimName
+                      rule: has(self.s3) != has(self.claimName)
+                  timeoutSeconds:
+                    description: "The timeout of one backup attempt. Default: 3600."
+                    format: int32
+                    maximum: 86400
+                    minimum: 30
+                    type: integer
+                required:
+                - store
+                type: object
+              bootstrap:
+                description: "Initial data of a new set. It starts with the shards of the backup, and is then resharded. Ignored once the set has started, and may then be removed."
+                properties:
+                  fromBackup:
+                    description: The backup to restore into a new set. The set has no master until the restore completes.
+                    properties:
+                      name:
+                        description: A RedisReplicaSetBackup in the same namespace. The set waits until that backup has completed.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      path:
+                        description: "The backup's full path in the bucket or PVC, including the prefix."
+                        maxLength: 1024
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        type: string
+                      sha256:
+                        description: "The backup's expected SHA-256 checksum. Default: the value in <path>.sha256."
+                        maxLength: 64
+                        pattern: "^[0-9a-f]{64}$"
+                        type: string
+                      store:
+                        description: "The bucket or PVC that holds the backup. Use it with path instead of name, for example to restore in another cluster."
+                        properties:
+                          claimName:
+                            description: "A PersistentVolumeClaim in the same namespace, which you create and manage."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          s3:
+                            description: A bucket in S3 or an S3-compatible object store.
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              endpoint:
+                                description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              kmsKeyId:
+                                description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                                maxLength: 1024
+                                pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                                type: string
+                              prefix:
+                                description: "Key prefix of new backups, for example clusters/prod."
+                                maxLength: 256
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                type: string
+                              proxy:
+                                description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                                maxLength: 253
+                                pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
+                                type: string
+                              region:
+                                description: "The region that requests are signed for. Default: us-east-1."
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              secretName:
+                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              serverSideEncryption:
+                                description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                                maxLength: 63
+                                pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                                type: string
+                              serviceAccountName:
+                                description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              stsEndpoint:
+                                description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              virtualHosted:
+                                description: "Puts the bucket into the host name instead of the path. Default: false."
+                                type: boolean
+                            required:
+                            - bucket
+                            type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
+                            - fieldPath: .stsEndpoint
+                              message: needs serviceAccountName
+                              rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                            - fieldPath: .kmsKeyId
+                              message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                              rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
+                        type: object
+                        x-kubernetes-validations:
+                        - message: has either s3 or claimName
+                          rule: has(self.s3) != has(self.claimName)
+                    type: object
+                    x-kubernetes-validations:
+                    - message: "has either name alone, or store and path"
+                      rule: "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256) : has(self.store) && has(self.path)"
+                required:
+                - fromBackup
+                type: object
               shards:
                 description: "Number of shards. `kubectl scale` changes it, and the slots migrate online."
                 format: int32
@@ -2619,10 +2857,10 @@ spec:
                   message: wanted no value (every shard would replicate the same keys)
                   rule: '!self.?source.hasValue()'
                 - fieldPath: .backup
-                  message: wanted no value (separate backups of the shards would not be consistent)
+                  message: wanted no value (spec.backup backs up all shards together)
                   rule: '!self.?backup.hasValue()'
                 - fieldPath: .bootstrap
-                  message: wanted no value (every shard would restore the same keys)
+                  message: wanted no value (spec.bootstrap restores all shards together)
                   rule: '!self.?bootstrap.hasValue()'
                 - fieldPath: .persistence.fromVolumeSnapshot
                   message: wanted no value (every shard would restore the same keys)
@@ -2873,6 +3111,15 @@ spec:
         - fieldPath: .spec.template.tls
           message: "is added or removed only with allowPlain: true, because the shards change one at a time"
           rule: oldSelf.?status.?term.orValue(0) == 0 || has(self.spec.template.tls) == has(oldSelf.spec.template.tls) || self.spec.template.?tls.?allowPlain.orValue(false) || oldSelf.spec.template.?tls.?allowPlain.orValue(false)
+        - fieldPath: .spec.bootstrap
+          message: only a new set is restored
+          rule: '!has(self.spec.bootstrap) || has(oldSelf.spec.bootstrap)'
+        - fieldPath: .spec.bootstrap
+          message: "a set begins with a backup or with an adopted set, not with both"
+          rule: '!has(self.spec.bootstrap) || !has(self.spec.adopt)'
+        - fieldPath: .spec.bootstrap
+          message: "keeps its name or path until all shards are restored: for another backup, delete the set and its PVCs"
+          rule: '!(oldSelf.?status.?term.orValue(0) == 0) || !has(oldSelf.spec.bootstrap) || (has(self.spec.bootstrap) && (!has(oldSelf.spec.bootstrap.fromBackup.name) || (has(self.spec.bootstrap.fromBackup.name) && self.spec.bootstrap.fromBackup.name == oldSelf.spec.bootstrap.fromBackup.name)) && (!has(oldSelf.spec.bootstrap.fromBackup.path) || (has(self.spec.bootstrap.fromBackup.path) && self.spec.bootstrap.fromBackup.path == oldSelf.spec.bootstrap.fromBackup.path)))'
     served: true
     storage: true
     subresources:

@@ -135,6 +135,7 @@ final class ArchitectureTest {
             row("engine.replica", "engine", "engine.snapshot"),
             row("engine.source", "engine", "engine.snapshot", "engine.replica"),
             row("engine.slots", "engine", "engine.snapshot", "engine.member"),
+            row("engine.cut", "engine", "engine.snapshot", "engine.replication", "engine.member"),
             row("engine.shutdown", "engine", "engine.snapshot"),
             row(
                     "engine.replication",
@@ -177,7 +178,8 @@ final class ArchitectureTest {
                     "shutdown",
                     "replication",
                     "member",
-                            "slots"),
+                    "slots",
+                    "cut"),
             "transport",
             List.of("", "client", "link"),
             "server",

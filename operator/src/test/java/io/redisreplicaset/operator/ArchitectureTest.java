@@ -35,8 +35,8 @@ final class ArchitectureTest {
             Map.entry("placement", Set.of("api", "topology")),
             Map.entry("source", Set.of("api", "topology")),
             Map.entry("tls", Set.of("api", "topology", "desired")),
-            Map.entry("backup", Set.of("api", "desired")),
-            Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "tls", "topology")),
+            Map.entry("backup", Set.of("api", "desired", "sharding")),
+            Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology")),
             Map.entry("sharding", Set.of()),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
@@ -47,7 +47,7 @@ final class ArchitectureTest {
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
                     "shardcoordinator",
-                    Set.of("api", "topology", "failure", "node", "desired", "resource", "sharding", "coordinator")),
+                    Set.of("api", "topology", "failure", "node", "desired", "resource", "sharding", "backup", "coordinator")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -64,6 +64,7 @@ final class ArchitectureTest {
                             "tls",
                             "backup",
                             "placement",
+                            "sharding",
                             "shardcoordinator",
                             "node",
                             "coordinator")),

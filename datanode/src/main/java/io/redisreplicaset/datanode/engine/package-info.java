@@ -14,6 +14,7 @@
 /// built on [Engine], and each may depend only on those listed below it:
 ///
 /// ```
+///   cut                               a shard's part in a backup
 ///   slots                             slot ownership and migration in a sharded set
 ///   member                            replica set membership
 ///   replication                       combines the master side and the replica side

@@ -160,6 +160,12 @@ public final class NodeMembership {
         return node.mastership.awaitsLease(nowNanos);
     }
 
+    /// Whether a majority of the voters has answered a heartbeat that was sent after that time. A data node that is
+    /// still master then had no successor, because an answer with a later epoch deposes it.
+    public boolean hasReachedMajoritySince(long nanos) {
+        return node.peers.majorityContactNanos(node.history.voters(), nodeId()) > nanos;
+    }
+
     /// Whether writes are paused for a switchover, and would be accepted otherwise.
     public boolean isOnlyPaused(long nowNanos) {
         return node.mastership.isOnlyPaused(nowNanos);

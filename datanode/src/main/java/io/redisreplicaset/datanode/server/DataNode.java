@@ -204,6 +204,7 @@ final class DataNode {
                     services.newSharding(core, loop, membership.get().member(), commands, this::engine);
             parts.addAll(List.of(shard.member(), shard.broadcast()));
             info.addAll(List.of(shard.member(), shard.broadcast()));
+            parts.add(services.newCutCommand(core, membership.get().member(), this::engine));
         }
         engine = new Engine(
                 core,

@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.notify.PubSub;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.cut.CutCommand;
+import io.redisreplicaset.datanode.engine.cut.ShardMaster;
 import io.redisreplicaset.datanode.engine.member.ReplicaSetMember;
 import io.redisreplicaset.datanode.engine.port.DataGate;
 import io.redisreplicaset.datanode.engine.port.SetMembership;
@@ -59,6 +61,13 @@ record DataServices(
                 loads,
                 replication);
         return new DataServices(disk, loads, scheduler, replication, snapshots);
+    }
+
+    CutCommand newCutCommand(EngineCore core, ReplicaSetMember member, Supplier<Engine> engine) {
+        CutCommand cut = new CutCommand(
+                core.env().clock(), new ShardMaster(member, core.dataset(), engine), replication, scheduler);
+        member.connectCut(cut::run);
+        return cut;
     }
 
     Shutdown newShutdown(EngineCore core, ShutdownParticipants participants, Exit exit) {

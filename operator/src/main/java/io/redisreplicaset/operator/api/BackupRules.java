@@ -62,6 +62,19 @@ final class BackupRules {
         }
     }
 
+    /// Reports the problems in a sharded set's backup and bootstrap settings.
+    void check(RedisShardedSetSpec spec) {
+        if (spec.backup() != null) {
+            policy(spec.backup());
+        }
+        if (spec.bootstrap() != null) {
+            choice(spec.bootstrap().fromBackup());
+            if (spec.adopt() != null) {
+                rules.problem("spec.bootstrap", "nothing, since the set adopts " + spec.adopt(), "a backup");
+            }
+        }
+    }
+
     private void policy(BackupPolicy policy) {
         store("spec.backup.store", policy.store());
         text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "a five-field cron expression");

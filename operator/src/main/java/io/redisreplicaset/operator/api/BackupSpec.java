@@ -9,12 +9,12 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/// The spec of a backup: which replica set to back up, and to which store.
+/// The spec of a backup: which set to back up, and to which store.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(value = "self == oldSelf", message = "a backup cannot be changed: make another one")
 public record BackupSpec(
-        @JsonPropertyDescription("The RedisReplicaSet to back up, in the same namespace.")
+        @JsonPropertyDescription("The RedisReplicaSet or RedisShardedSet to back up, in the same namespace.")
         @Required
         @Size(max = Bounds.SET_NAME_CHARS)
         @Pattern(SetName.REGEX)

@@ -36,7 +36,7 @@ public record BackupStatus(
         @Nullable
         Instant startedAt,
 
-        @JsonPropertyDescription("UID of the RedisReplicaSet that is backed up.") @Size(max = 64) @Nullable
+        @JsonPropertyDescription("UID of the set that is backed up.") @Size(max = 64) @Nullable
         String setUid,
 
         @JsonPropertyDescription("The data node that the backup is taken from.") @Size(max = 63) @Nullable
@@ -60,7 +60,12 @@ public record BackupStatus(
 
         @JsonPropertyDescription("The Completed condition, for kubectl wait.")
         @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
-        List<BackupCondition> conditions) {
+        List<BackupCondition> conditions,
+
+        @JsonPropertyDescription("For a RedisShardedSet, the data node of each shard that the backup is taken from."
+                + " path and sha256 are then those of the manifest, and bytes is the total of all RDB files.")
+        @Size(max = Bounds.MAX_SHARDS)
+        List<String> shardNodes) {
 
     /// The status of a backup that has not been reconciled yet.
     public static final BackupStatus NEW =
@@ -69,6 +74,23 @@ public record BackupStatus(
     public BackupStatus {
         message = Absent.orEmpty(message, SetCondition.MAX_MESSAGE_CHARS);
         conditions = Absent.orEmpty(conditions);
+        shardNodes = Absent.orEmpty(shardNodes);
+    }
+
+    /// The status of a replica set's backup.
+    public BackupStatus(
+            @Nullable BackupPhase phase,
+            String message,
+            int attempts,
+            @Nullable Instant startedAt,
+            @Nullable String setUid,
+            @Nullable String node,
+            @Nullable BackupStore store,
+            @Nullable String path,
+            @Nullable Long bytes,
+            @Nullable String sha256,
+            List<BackupCondition> conditions) {
+        this(phase, message, attempts, startedAt, setUid, node, store, path, bytes, sha256, conditions, List.of());
     }
 
     /// When the phase last changed; empty before the first one.
@@ -85,7 +107,7 @@ public record BackupStatus(
                 Absent.orEmpty(why, SetCondition.MAX_MESSAGE_CHARS),
                 phaseSince().filter(_ -> next == phase).orElse(now.truncatedTo(ChronoUnit.SECONDS)));
         return new BackupStatus(
-                next, why, attempts, startedAt, setUid, node, store, path, bytes, sha256, List.of(completed));
+                next, why, attempts, startedAt, setUid, node, store, path, bytes, sha256, List.of(completed), shardNodes);
     }
 
     public BackupStatus withNextAttempt(String ofSetUid, String fromNode, BackupStore to, Instant now) {
@@ -94,8 +116,14 @@ public record BackupStatus(
                 phase, message, attempts + 1, begin, ofSetUid, fromNode, to, null, null, null, conditions);
     }
 
+    public BackupStatus withNextShardedAttempt(String ofSetUid, List<String> fromNodes, BackupStore to, Instant now) {
+        Instant begin = now.truncatedTo(ChronoUnit.SECONDS);
+        return new BackupStatus(
+                phase, message, attempts + 1, begin, ofSetUid, null, to, null, null, null, conditions, fromNodes);
+    }
+
     public BackupStatus withFile(String itsPath, long itsBytes, String itsSha256) {
         return new BackupStatus(
-                phase, message, attempts, startedAt, setUid, node, store, itsPath, itsBytes, itsSha256, conditions);
+                phase, message, attempts, startedAt, setUid, node, store, itsPath, itsBytes, itsSha256, conditions, shardNodes);
     }
 }

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.io.Serial;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The custom resource for one master and its replicas, which all hold the same data.
 ///
@@ -91,7 +92,7 @@ import java.util.Map;
         type = AdditionalPrinterColumn.Type.INTEGER,
         priority = 1)
 public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, RedisReplicaSetStatus>
-        implements Namespaced {
+        implements Namespaced, BackupSubject {
     public static final String GROUP = "redisreplicaset.io";
     public static final String VERSION = "v1alpha1";
 
@@ -111,6 +112,16 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     @Override
     protected RedisReplicaSetSpec initSpec() {
         return RedisReplicaSetSpec.defaults();
+    }
+
+    @Override
+    public @Nullable BackupPolicy backupPolicy() {
+        return getSpec().backup();
+    }
+
+    @Override
+    public RedisReplicaSetSpec nodeSpec() {
+        return getSpec();
     }
 
     @Override

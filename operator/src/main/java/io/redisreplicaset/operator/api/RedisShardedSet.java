@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /// The custom resource for cluster mode: 16,384 hash slots spread over replica sets, its shards.
 @Group(RedisReplicaSet.GROUP)
@@ -61,6 +62,24 @@ import java.io.Serial;
                 + " || oldSelf.spec.template.?tls.?allowPlain.orValue(false)",
         fieldPath = ".spec.template.tls",
         message = "is added or removed only with allowPlain: true, because the shards change one at a time")
+@ValidationRule(
+        value = "!has(self.spec.bootstrap) || has(oldSelf.spec.bootstrap)",
+        fieldPath = ".spec.bootstrap",
+        message = "only a new set is restored")
+@ValidationRule(
+        value = "!has(self.spec.bootstrap) || !has(self.spec.adopt)",
+        fieldPath = ".spec.bootstrap",
+        message = "a set begins with a backup or with an adopted set, not with both")
+@ValidationRule(
+        value = "!(" + RedisShardedSet.NEVER_STARTED_CEL + ") || !has(oldSelf.spec.bootstrap)"
+                + " || (has(self.spec.bootstrap)"
+                + " && (!has(oldSelf.spec.bootstrap.fromBackup.name) || (has(self.spec.bootstrap.fromBackup.name)"
+                + " && self.spec.bootstrap.fromBackup.name == oldSelf.spec.bootstrap.fromBackup.name))"
+                + " && (!has(oldSelf.spec.bootstrap.fromBackup.path) || (has(self.spec.bootstrap.fromBackup.path)"
+                + " && self.spec.bootstrap.fromBackup.path == oldSelf.spec.bootstrap.fromBackup.path)))",
+        fieldPath = ".spec.bootstrap",
+        message = "keeps its name or path until all shards are restored: for another backup, delete the set and"
+                + " its PVCs")
 @AdditionalPrinterColumn(name = "SHARDS", jsonPath = ".spec.shards", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "READY", jsonPath = ".status.readyShards", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
@@ -74,7 +93,7 @@ import java.io.Serial;
         type = AdditionalPrinterColumn.Type.STRING,
         priority = 1)
 public final class RedisShardedSet extends CustomResource<RedisShardedSetSpec, RedisShardedSetStatus>
-        implements Namespaced {
+        implements Namespaced, BackupSubject {
     public static final String KIND = "RedisShardedSet";
 
     /// A CEL expression that is true until slots are first assigned. Until then even immutable fields may change.
@@ -82,6 +101,16 @@ public final class RedisShardedSet extends CustomResource<RedisShardedSetSpec, R
 
     @Serial
     private static final long serialVersionUID = 1L;
+
+    @Override
+    public @Nullable BackupPolicy backupPolicy() {
+        return getSpec().backup();
+    }
+
+    @Override
+    public RedisReplicaSetSpec nodeSpec() {
+        return getSpec().template();
+    }
 
     @Override
     protected RedisShardedSetStatus initStatus() {

@@ -33,4 +33,20 @@ public record RedisShardedSetSpec(
         @Size(min = 1, max = Bounds.SET_NAME_CHARS)
         @Pattern(SetName.REGEX)
         @Nullable
-        String adopt) {}
+        String adopt,
+
+        @JsonPropertyDescription("Where backups go, when they are taken, and how many are kept. A backup has all"
+                + " shards as of one instant.")
+        @Nullable
+        BackupPolicy backup,
+
+        @JsonPropertyDescription("Initial data of a new set. It starts with the shards of the backup, and is then"
+                + " resharded. Ignored once the set has started, and may then be removed.")
+        @Nullable
+        BootstrapSpec bootstrap) {
+
+    /// A spec without backups.
+    public RedisShardedSetSpec(int shards, RedisReplicaSetSpec template, @Nullable String adopt) {
+        this(shards, template, adopt, null, null);
+    }
+}

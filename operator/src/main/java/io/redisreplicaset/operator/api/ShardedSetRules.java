@@ -43,6 +43,7 @@ public final class ShardedSetRules {
         TemplateRestriction.ALL.forEach(rule -> rule.problem(template).ifPresent(problems::add));
         SpecRules.problems(spec.template(), old == null ? null : old.template())
                 .forEach(problem -> problems.add(inTemplate(problem)));
+        problems.addAll(SpecRules.backupProblems(spec));
         if (old != null) {
             problems.addAll(changes(spec, old));
         }
@@ -57,6 +58,8 @@ public final class ShardedSetRules {
         return Stream.concat(spec.propertyStream(), template.propertyStream())
                 .map(Map.Entry::getKey)
                 .distinct()
+                // The sharded set's own `spec.backup` takes over.
+                .filter(field -> !field.equals("backup") || set.getSpec().backup() == null)
                 .filter(field -> !spec.path(field).equals(template.path(field)))
                 .map(field -> new Problem(
                         "spec.template." + field,
@@ -84,6 +87,9 @@ public final class ShardedSetRules {
                     "spec.adopt",
                     Objects.toString(old.adopt(), "nothing") + " as it was created",
                     Objects.toString(spec.adopt(), "nothing")));
+        }
+        if (spec.bootstrap() != null && old.bootstrap() == null) {
+            problems.add(new Problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup"));
         }
         TlsSpec now = spec.template().tls();
         TlsSpec before = old.template().tls();

@@ -59,6 +59,12 @@ public final class SpecRules {
         return List.copyOf(rules.problems);
     }
 
+    static List<Problem> backupProblems(RedisShardedSetSpec spec) {
+        SpecRules rules = new SpecRules();
+        new BackupRules(rules).check(spec);
+        return List.copyOf(rules.problems);
+    }
+
     /// Returns the validation errors of a replica set's name.
     public static List<Problem> nameProblems(@Nullable String name) {
         if (name == null || !SetName.isValid(name)) {

@@ -17,8 +17,8 @@ record TemplateRestriction(String path, @Nullable String allowed, String reason)
     static final List<TemplateRestriction> ALL = List.of(
             absent("shard", "the operator sets it for each shard"),
             absent("source", "every shard would replicate the same keys"),
-            absent("backup", "separate backups of the shards would not be consistent"),
-            absent("bootstrap", "every shard would restore the same keys"),
+            absent("backup", "spec.backup backs up all shards together"),
+            absent("bootstrap", "spec.bootstrap restores all shards together"),
             absent("persistence.fromVolumeSnapshot", "every shard would restore the same keys"),
             absent("services.masterAliases", "the shards cannot share the name of a Service"),
             absent("services.allNodes", "clients are redirected to the Service of each master"),

@@ -2,10 +2,10 @@ package io.redisreplicaset.operator.backup;
 
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.SetCondition;
 import java.time.Instant;
@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The `BackedUp` condition and alerting timestamps of a replica set with `spec.backup`.
+/// The `BackedUp` condition and alerting timestamps of a set with `spec.backup`.
 ///
 /// @param lastGood when the newest completed backup started
 /// @param overdueAt when the next successful backup becomes overdue; empty without a schedule
 public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
-    /// Evaluates whether a replica set's backups succeed on time.
+    /// Evaluates whether a set's backups succeed on time.
     ///
     /// @param schedule the parsed `spec.backup.schedule`; empty if it is missing or invalid
-    /// @param backups all backup resources that name this replica set
+    /// @param backups all backup resources that name this set
     public static BackupHealth of(
-            RedisReplicaSet set,
+            BackupSubject set,
             BackupPolicy policy,
             Optional<Schedule> schedule,
             List<RedisReplicaSetBackup> backups,
@@ -76,7 +76,7 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
     }
 
     private record Verdict(String reason, String message) {
-        SetCondition condition(RedisReplicaSet set, Instant now) {
+        SetCondition condition(BackupSubject set, Instant now) {
             return new SetCondition(
                     ConditionType.BACKED_UP,
                     ConditionStatus.of(reason.equals(Reason.BACKUP_COMPLETED.word())),

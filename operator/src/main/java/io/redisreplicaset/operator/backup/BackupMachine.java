@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.DataNodeStatus;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
@@ -11,21 +12,29 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.desired.Names;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The state machine that decides the next step of one backup.
 ///
-/// @param set the replica set named in the backup's spec, if it exists
-public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaSet> set, Instant now) {
+/// @param set the set named in the backup's spec, if it exists
+/// @param shards for a sharded set, the existing replica sets of its [ShardedBackups#members], in that order
+public record BackupMachine(
+        RedisReplicaSetBackup backup, Optional<? extends BackupSubject> set, List<RedisReplicaSet> shards, Instant now) {
     static final int MAX_ATTEMPTS = 3;
 
     /// The retry delay, long enough for a failover to finish.
@@ -84,7 +93,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     }
 
     private BackupStep begin() {
-        Optional<RedisReplicaSet> own = ownSet();
+        Optional<? extends BackupSubject> own = ownSet();
         if (own.isEmpty()) {
             return status().attempts() > 0
                     ? fail("The set was deleted")
@@ -92,11 +101,22 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         }
         Optional<BackupStore> store = Optional.ofNullable(status().store())
                 .or(() -> Optional.ofNullable(backup.getSpec().store()))
-                .or(() -> Optional.ofNullable(own.get().getSpec().backup()).map(BackupPolicy::store));
+                .or(() -> Optional.ofNullable(own.get().backupPolicy()).map(BackupPolicy::store));
         if (store.isEmpty()) {
             return fail("spec.store: wanted a store, here or in spec.backup of the set, got none");
         }
-        RedisReplicaSetStatus ofSet = own.get().getStatus();
+        return switch (own.get()) {
+            case RedisReplicaSet single -> beginSingle(single, store.get());
+            case RedisShardedSet sharded -> beginSharded(sharded, store.get());
+        };
+    }
+
+    private BackupStep beginSingle(RedisReplicaSet own, BackupStore store) {
+        ShardSpec shard = own.getSpec().shard();
+        if (shard != null) {
+            return fail("spec.setName: wanted the sharded set " + shard.of() + ", got one of its shards");
+        }
+        RedisReplicaSetStatus ofSet = own.getStatus();
         Optional<String> node = source(ofSet);
         if (node.isEmpty()) {
             return await("The set has no serving master: " + Objects.toString(ofSet.phaseReason(), "it is new"));
@@ -104,7 +124,28 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         if (awaitsFullSync(ofSet.source())) {
             return await("The set has not finished its first full sync from spec.source");
         }
-        BackupStatus begun = status().withNextAttempt(own.get().getMetadata().getUid(), node.get(), store.get(), now);
+        return running(status().withNextAttempt(own.getMetadata().getUid(), node.get(), store, now));
+    }
+
+    private BackupStep beginSharded(RedisShardedSet own, BackupStore store) {
+        if (shards.isEmpty() || shards.size() != ShardedBackups.members(own).size()) {
+            return await("The set does not serve all slots: " + own.getStatus().phaseReason());
+        }
+        if (!own.getStatus().migrations().isEmpty()) {
+            return await("The running slot migrations have not finished");
+        }
+        List<String> nodes = new ArrayList<>();
+        for (RedisReplicaSet shard : shards) {
+            Optional<String> node = source(shard.getStatus());
+            if (node.isEmpty()) {
+                return await("The shard " + shard.getMetadata().getName() + " has no serving master");
+            }
+            nodes.add(node.get());
+        }
+        return running(status().withNextShardedAttempt(own.getMetadata().getUid(), nodes, store, now));
+    }
+
+    private BackupStep running(BackupStatus begun) {
         return new BackupStep.Write(
                 begun.in(BackupPhase.RUNNING, runningMessage(begun), now), Optional.of(Reason.BACKUP_STARTED));
     }
@@ -135,7 +176,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 .map(DataNodeStatus::name)
                 // Prefer the replica with the highest ordinal. No other replica replicates from it, and it is the least
                 // likely to be elected master.
-                .max(Comparator.comparing((String name) -> !name.equals(status().node()))
+                .max(Comparator.comparing((String name) -> !name.equals(status().node())
+                                && !status().shardNodes().contains(name))
                         .thenComparing(name -> name))
                 .or(() -> Optional.ofNullable(ofSet.master()));
     }
@@ -143,9 +185,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     private BackupStep follow(JobOutcome job) {
         return switch (job) {
             case JobOutcome.Absent() ->
-                ownSet().filter(own ->
-                                !hasLasted(BackupPolicy.timeout(own.getSpec().backup())))
-                        .<BackupStep>map(BackupStep.StartSaving::new)
+                ownSet().filter(own -> !hasLasted(BackupPolicy.timeout(own.backupPolicy())))
+                        .map(this::startSaving)
                         .orElseGet(() -> retry("its Job was deleted or could not be created"));
             case JobOutcome.UnderWay(Optional<String> obstacle) ->
                 updateStatus(
@@ -165,6 +206,22 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                         .orElseGet(() -> retry("its pod was deleted before the checksum was read"));
             case JobOutcome.Failed(String why) -> retry(why);
         };
+    }
+
+    private BackupStep startSaving(BackupSubject own) {
+        return switch (own) {
+            case RedisReplicaSet single -> new BackupStep.StartSaving(single);
+            case RedisShardedSet sharded when hasNodeOfEachShard() -> new BackupStep.StartSavingShards(sharded, shards);
+            case RedisShardedSet _ -> retry("a shard was added or removed");
+        };
+    }
+
+    private boolean hasNodeOfEachShard() {
+        List<String> nodes = status().shardNodes();
+        return nodes.size() == shards.size()
+                && IntStream.range(0, nodes.size())
+                        .allMatch(i -> Names.ordinal(shards.get(i).getMetadata().getName(), nodes.get(i))
+                                .isPresent());
     }
 
     private BackupStep complete(TransferResult receipt) {
@@ -219,11 +276,12 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     }
 
     private static String runningMessage(BackupStatus status) {
-        return "Attempt " + status.attempts() + " takes a snapshot of " + status.node();
+        return "Attempt " + status.attempts() + " takes a snapshot of "
+                + Objects.requireNonNullElse(status.node(), "each shard");
     }
 
-    /// Returns the backup's replica set, or empty if it is missing or was re-created with another UID.
-    private Optional<RedisReplicaSet> ownSet() {
+    /// Returns the backup's set, or empty if it is missing or was re-created with another UID.
+    private Optional<? extends BackupSubject> ownSet() {
         String uid = status().setUid();
         return set.filter(found -> uid == null || uid.equals(found.getMetadata().getUid()));
     }

@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.backup;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import java.util.List;
 import java.util.Optional;
 
 /// The next action for one backup.
@@ -20,6 +22,11 @@ public sealed interface BackupStep {
     /// Create the Job that takes an RDB snapshot and uploads it. Each try has its own Job, numbered by
     /// `status.attempts`.
     record StartSaving(RedisReplicaSet set) implements BackupStep {}
+
+    /// Like [StartSaving], for a sharded set.
+    ///
+    /// @param shards the replica set of each of `status.shardNodes`, in the same order
+    record StartSavingShards(RedisShardedSet set, List<RedisReplicaSet> shards) implements BackupStep {}
 
     /// Create the Job that deletes this backup's files, including any left by failed tries.
     record StartRemoving() implements BackupStep {}

@@ -8,6 +8,8 @@ import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.ShardSpec;
+import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import java.util.Objects;
@@ -36,9 +38,10 @@ public sealed interface RestorePlan {
                         || SetIdentity.on(set).isEmpty());
     }
 
-    /// Whether the replica set may still have to be restored from this backup.
+    /// Whether the replica set may still have to be restored from this backup. A restored shard counts until it
+    /// loses `spec.bootstrap`, because other shards of the backup may not have been created yet.
     static boolean needs(RedisReplicaSet set, RedisReplicaSetBackup backup) {
-        return choice(set, set.getStatus())
+        return choice(set, set.getSpec().shard() == null ? set.getStatus() : RedisReplicaSetStatus.empty())
                 .map(BackupChoice::name)
                 .filter(backup.getMetadata().getName()::equals)
                 .isPresent();
@@ -58,7 +61,7 @@ public sealed interface RestorePlan {
         }
         String name = choice.name();
         if (name == null) {
-            return from(choice.store(), choice.path(), choice.sha256());
+            return from(set, choice.store(), choice.path(), choice.sha256());
         }
         BackupStatus backup =
                 backups.apply(name).map(RedisReplicaSetBackup::getStatus).orElse(null);
@@ -68,7 +71,7 @@ public sealed interface RestorePlan {
         }
         BackupPhase phase = Objects.requireNonNullElse(backup.phase(), BackupPhase.PENDING);
         return phase == BackupPhase.COMPLETED
-                ? from(backup.store(), backup.path(), backup.sha256())
+                ? from(set, backup.store(), backup.path(), backup.sha256())
                 : new Waiting("The backup " + name + " is " + phase.word() + ", and not Completed");
     }
 
@@ -78,9 +81,19 @@ public sealed interface RestorePlan {
                 .map(BootstrapSpec::fromBackup);
     }
 
-    private static RestorePlan from(@Nullable BackupStore store, @Nullable String path, @Nullable String sha256) {
-        return store == null || path == null
-                ? new Waiting("The backup's store or path is missing")
-                : new From(new RestoreContainer.Source(store, path, Optional.ofNullable(sha256)));
+    private static RestorePlan from(
+            RedisReplicaSet set, @Nullable BackupStore store, @Nullable String path, @Nullable String sha256) {
+        if (store == null || path == null) {
+            return new Waiting("The backup's store or path is missing");
+        }
+        Optional<Integer> shard = Optional.ofNullable(set.getSpec().shard()).map(ShardSpec::index);
+        if (BackupNames.isManifest(path) && shard.isEmpty()) {
+            return new Waiting(path + " is the backup of a sharded set. Restore it into a RedisShardedSet");
+        }
+        if (!BackupNames.isManifest(path) && shard.isPresent()) {
+            return new Waiting(path + " is not the manifest of a sharded set's backup. Restore it into a"
+                    + " RedisReplicaSet, and name that in spec.adopt");
+        }
+        return new From(new RestoreContainer.Source(store, path, Optional.ofNullable(sha256), shard));
     }
 }

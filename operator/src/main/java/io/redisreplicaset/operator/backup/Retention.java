@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.backup;
 
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,9 +30,9 @@ public final class Retention {
 
     /// Returns the backups that the retention policy no longer keeps.
     ///
-    /// @param backups all backup resources that name this replica set
-    public static List<RedisReplicaSetBackup> surplus(RedisReplicaSet set, List<RedisReplicaSetBackup> backups) {
-        BackupPolicy policy = set.getSpec().backup();
+    /// @param backups all backup resources that name this set
+    public static List<RedisReplicaSetBackup> surplus(BackupSubject set, List<RedisReplicaSetBackup> backups) {
+        BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
             return List.of();
         }

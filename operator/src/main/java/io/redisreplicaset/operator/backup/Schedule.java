@@ -6,8 +6,10 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.desired.UserMetadata;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,7 +22,7 @@ import java.util.Optional;
 /// The cron schedule of backups. It keeps no state: each backup is named after its scheduled time, so even two
 /// operators cannot create it twice. If several runs were missed, only the latest is made up.
 public final class Schedule {
-    /// Label on a scheduled backup, with the replica set's UID as its value. Retention ignores backups without it.
+    /// Label on a scheduled backup, with the set's UID as its value. Retention ignores backups without it.
     public static final String LABEL = RedisReplicaSet.GROUP + "/scheduled-by";
 
     private static final DateTimeFormatter MINUTE =
@@ -51,8 +53,8 @@ public final class Schedule {
 
     /// Returns the backup to create now. Empty while another scheduled backup is in progress or there is no master.
     ///
-    /// @param backups all backups that refer to the replica set
-    public Optional<RedisReplicaSetBackup> due(RedisReplicaSet set, List<RedisReplicaSetBackup> backups, Instant now) {
+    /// @param backups all backups that refer to the set
+    public Optional<RedisReplicaSetBackup> due(BackupSubject set, List<RedisReplicaSetBackup> backups, Instant now) {
         Instant created = Instant.parse(set.getMetadata().getCreationTimestamp());
         Instant time = times.lastExecution(utc(now).plusSeconds(1))
                 .map(ZonedDateTime::toInstant)
@@ -63,10 +65,10 @@ public final class Schedule {
                 .anyMatch(backup -> backup.getMetadata().getName().equals(name)
                         || (isOf(set, backup)
                                 && (isUnderWay(backup) || !backup.created().isBefore(time))));
-        if (isTaken || set.getStatus().master() == null || set.getSpec().hibernated()) {
+        if (isTaken || !hasStarted(set) || set.nodeSpec().hibernated()) {
             return Optional.empty();
         }
-        ObjectMeta metadata = UserMetadata.inherited(set.getSpec())
+        ObjectMeta metadata = UserMetadata.inherited(set.nodeSpec())
                 .withName(name)
                 .withNamespace(set.getMetadata().getNamespace())
                 .addToLabels(LABEL, set.getMetadata().getUid())
@@ -74,15 +76,22 @@ public final class Schedule {
         return Optional.of(RedisReplicaSetBackup.of(metadata, set.getMetadata().getName()));
     }
 
-    /// Whether this replica set's schedule created the backup. Compares UIDs, so that a re-created, empty replica set
+    /// Whether this set's schedule created the backup. Compares UIDs, so that a re-created, empty set
     /// does not expire its predecessor's backups.
-    static boolean isOf(RedisReplicaSet set, RedisReplicaSetBackup backup) {
+    static boolean isOf(BackupSubject set, RedisReplicaSetBackup backup) {
         return set.getMetadata()
                 .getUid()
                 .equals(backup.getMetadata().getLabels().get(LABEL));
     }
 
-    private static boolean isUnderWay(RedisReplicaSetBackup backup) {
+    private static boolean hasStarted(BackupSubject set) {
+        return switch (set) {
+            case RedisReplicaSet single -> single.getStatus().master() != null;
+            case RedisShardedSet sharded -> !ShardedBackups.members(sharded).isEmpty();
+        };
+    }
+
+    static boolean isUnderWay(RedisReplicaSetBackup backup) {
         BackupPhase phase = backup.getStatus().phase();
         return phase == null || phase == BackupPhase.PENDING || phase == BackupPhase.RUNNING;
     }

@@ -19,6 +19,8 @@
 /// | [Retention] | which backups to delete |
 /// | [BackupHealth] | the `BackedUp` condition and the timestamps for alerts |
 /// | [RestorePlan] | whether to restore a replica set, and from which file |
+/// | [ShardedBackups] | which shards a backup includes, and when resharding waits for it |
+/// | [ShardedRestore] | the `Restored` condition of a sharded set, and when its shards must not be combined |
 @NullMarked
 package io.redisreplicaset.operator.backup;
 

@@ -7,12 +7,13 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.redisreplicaset.operator.api.BackupPolicy;
-import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsStatus;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the Jobs of a backup. Each runs once, because the operator does the retries and may choose another data node.
 /// Their pods meet the `restricted` Pod Security Standard and mount no API server token.
@@ -49,40 +51,71 @@ public final class BackupJobs {
     /// @param backup the backup resource, whose status already names the node and the number of this try
     /// @param image the operator's image
     public static Job saving(RedisReplicaSetBackup backup, RedisReplicaSet set, String image) {
-        BackupStatus status = backup.getStatus();
-        String name = set.getMetadata().getName();
-        String node = Objects.requireNonNull(status.node());
-        ContainerBuilder container = TransferContainer.of("save", store(backup), false, image)
-                .addToArgs(
-                        "--path=" + BackupNames.path(backup, status.attempts()),
-                        "--node=" + address(set, node),
-                        "--master="
-                                + address(
-                                        set,
-                                        Objects.requireNonNullElse(
-                                                set.getStatus().master(), node)),
-                        "--password-file=" + NodeArguments.SET_PASSWORD_DIRECTORY + "/" + NodeContainer.PASSWORD_PATH)
-                .addAllToArgs(paths("--discard=", backup, status.attempts() - 1))
-                .addToVolumeMounts(NodeContainer.mount(
-                        NodeContainer.SET_PASSWORD_VOLUME, NodeArguments.SET_PASSWORD_DIRECTORY, true));
-        List<Volume> volumes = new ArrayList<>(
-                List.of(NodePods.secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.backupReference(set))));
-        if (usesTls(set)) {
-            container
-                    .addToArgs("--tls=" + TlsSetup.DIRECTORY)
-                    .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
-            volumes.add(NodePods.secretWithAllKeys(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
+        ContainerBuilder container = saveContainer(backup, image);
+        String node = Objects.requireNonNull(backup.getStatus().node());
+        List<Volume> volumes = new ArrayList<>(List.of(addSource(container, set, node, "")));
+        addTls(container, List.of(set)).ifPresent(volumes::add);
+        return job(backup, Optional.of(set), container, volumes);
+    }
+
+    /// Builds the Job that takes and uploads the backup of a sharded set.
+    ///
+    /// @param shards the replica set of each of the backup's `status.shardNodes`, in the same order
+    public static Job savingShards(
+            RedisReplicaSetBackup backup, RedisShardedSet set, List<RedisReplicaSet> shards, String image) {
+        ContainerBuilder container = saveContainer(backup, image);
+        List<String> nodes = backup.getStatus().shardNodes();
+        List<Volume> volumes = new ArrayList<>();
+        for (int i = 0; i < shards.size(); i++) {
+            volumes.add(addSource(container, shards.get(i), nodes.get(i), "-" + i));
         }
-        return job(backup, set.getSpec(), container, volumes);
+        addTls(container, shards).ifPresent(volumes::add);
+        return job(backup, Optional.of(set), container, volumes);
+    }
+
+    private static ContainerBuilder saveContainer(RedisReplicaSetBackup backup, String image) {
+        int attempts = backup.getStatus().attempts();
+        return TransferContainer.of("save", store(backup), false, image)
+                .addToArgs("--path=" + BackupNames.path(backup, attempts))
+                .addAllToArgs(paths("--discard=", backup, attempts - 1));
+    }
+
+    /// Points the container at a data node, and returns the volume with the password of that set's backup user.
+    ///
+    /// @param suffix distinguishes that volume from those of other shards
+    private static Volume addSource(ContainerBuilder container, RedisReplicaSet set, String node, String suffix) {
+        String volume = NodeContainer.SET_PASSWORD_VOLUME + suffix;
+        String directory = NodeArguments.SET_PASSWORD_DIRECTORY + suffix;
+        String master = Objects.requireNonNullElse(set.getStatus().master(), node);
+        container
+                .addToArgs(
+                        "--node=" + address(set, node),
+                        "--master=" + address(set, master),
+                        "--password-file=" + directory + "/" + NodeContainer.PASSWORD_PATH)
+                .addToVolumeMounts(NodeContainer.mount(volume, directory, true));
+        return NodePods.secret(volume, NodeSecret.backupReference(set));
+    }
+
+    /// Turns on TLS if all sets use it, and returns the volume with the certificate. Shards share a CA, so one
+    /// certificate suffices, and they all accept plaintext while only some have TLS.
+    private static Optional<Volume> addTls(ContainerBuilder container, List<RedisReplicaSet> sets) {
+        if (!sets.stream().allMatch(BackupJobs::usesTls)) {
+            return Optional.empty();
+        }
+        container
+                .addToArgs("--tls=" + TlsSetup.DIRECTORY)
+                .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
+        String secret = Names.nodesTlsSecret(sets.getFirst().getMetadata().getName());
+        return Optional.of(NodePods.secretWithAllKeys(NodeContainer.TLS_VOLUME, secret));
     }
 
     /// Builds the Job that deletes a backup's files.
     ///
-    /// @param spec the replica set's spec, which supplies the pod's scheduling constraints
-    public static Job removing(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, String image) {
+    /// @param set supplies the pod's scheduling constraints, if it still exists
+    public static Job removing(RedisReplicaSetBackup backup, Optional<BackupSubject> set, String image) {
         ContainerBuilder container = TransferContainer.of("remove", store(backup), false, image)
                 .addAllToArgs(paths("--path=", backup, backup.getStatus().attempts()));
-        return job(backup, spec, container, List.of());
+        return job(backup, set, container, List.of());
     }
 
     private static List<String> paths(String option, RedisReplicaSetBackup backup, int attempts) {
@@ -109,14 +142,19 @@ public final class BackupJobs {
     }
 
     private static Job job(
-            RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, ContainerBuilder container, List<Volume> volumes) {
+            RedisReplicaSetBackup backup,
+            Optional<BackupSubject> set,
+            ContainerBuilder container,
+            List<Volume> volumes) {
+        RedisReplicaSetSpec spec = set.map(BackupSubject::nodeSpec).orElseGet(RedisReplicaSetSpec::defaults);
+        BackupPolicy policy = set.map(BackupSubject::backupPolicy).orElse(null);
         String name = BackupNames.job(backup);
         Map<String, String> labels = Labels.ofSet(backup.getSpec().setName());
         labels.remove(Labels.SET);
         labels.put("app.kubernetes.io/component", "backup");
         labels.put(SET_LABEL, backup.getSpec().setName());
         labels.put(JOB_LABEL, name);
-        MetadataSpec added = userMetadata(backup, spec);
+        MetadataSpec added = userMetadata(backup, spec, policy);
         added.labels().forEach(labels::putIfAbsent);
         return new JobBuilder()
                 .withNewMetadata()
@@ -134,7 +172,7 @@ public final class BackupJobs {
                 .endMetadata()
                 .withNewSpec()
                 .withBackoffLimit(0)
-                .withActiveDeadlineSeconds(BackupPolicy.timeout(spec.backup()).toSeconds())
+                .withActiveDeadlineSeconds(BackupPolicy.timeout(policy).toSeconds())
                 .withTtlSecondsAfterFinished(TTL_SECONDS)
                 .withNewTemplate()
                 .withNewMetadata()
@@ -155,12 +193,13 @@ public final class BackupJobs {
 
     /// Merges the user's labels and annotations for a backup Job. The backup's own `jobMetadata` has the highest
     /// priority, then `spec.backup.jobMetadata`, then `spec.inheritedMetadata`.
-    private static MetadataSpec userMetadata(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec) {
+    private static MetadataSpec userMetadata(
+            RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, @Nullable BackupPolicy policy) {
         Map<String, String> labels = new TreeMap<>();
         Map<String, String> annotations = new TreeMap<>();
         Stream.of(
                         Optional.ofNullable(spec.inheritedMetadata()),
-                        Optional.ofNullable(spec.backup()).map(BackupPolicy::jobMetadata),
+                        Optional.ofNullable(policy).map(BackupPolicy::jobMetadata),
                         Optional.ofNullable(backup.getSpec().jobMetadata()))
                 .flatMap(Optional::stream)
                 .forEachOrdered(metadata -> {

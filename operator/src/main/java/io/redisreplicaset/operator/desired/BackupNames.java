@@ -15,13 +15,15 @@ public final class BackupNames {
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final int UID_CHARS = 8;
+    private static final String MANIFEST_SUFFIX = ".manifest";
 
     /// Keeps the Job name within 63 characters, because it is used as a label value.
     private static final int JOB_STEM_CHARS = 46;
 
     private BackupNames() {}
 
-    /// `<prefix>/<namespace>/<set>/<time>-<name>-<uid>-<attempt>.rdb`: a listing shows the newest last.
+    /// `<prefix>/<namespace>/<set>/<time>-<name>-<uid>-<attempt>.rdb`: a listing shows the newest last. For a sharded
+    /// set it is the path of the manifest.
     public static String path(RedisReplicaSetBackup backup, int attempt) {
         String prefix = Optional.ofNullable(backup.getStatus().store())
                 .map(BackupStore::s3)
@@ -30,7 +32,13 @@ public final class BackupNames {
                 .orElse("");
         return prefix + backup.getMetadata().getNamespace() + "/"
                 + backup.getSpec().setName() + "/" + SECOND.format(backup.created()) + "-"
-                + backup.getMetadata().getName() + "-" + uid(backup) + "-" + attempt + ".rdb";
+                + backup.getMetadata().getName() + "-" + uid(backup) + "-" + attempt
+                + (backup.getStatus().shardNodes().isEmpty() ? ".rdb" : MANIFEST_SUFFIX);
+    }
+
+    /// Whether the path names the backup of a sharded set.
+    public static boolean isManifest(String path) {
+        return path.endsWith(MANIFEST_SUFFIX);
     }
 
     /// Returns the name of the backup's current Job: the latest attempt, or the deletion if the backup is expiring.

@@ -27,7 +27,8 @@ public final class RestoreContainer {
     /// The location of the backup file to restore.
     ///
     /// @param sha256 the expected checksum; empty to use the one stored with the backup
-    public record Source(BackupStore store, String path, Optional<String> sha256) {}
+    /// @param shard the shard to restore, if the file is a manifest
+    public record Source(BackupStore store, String path, Optional<String> sha256, Optional<Integer> shard) {}
 
     private RestoreContainer() {}
 
@@ -41,6 +42,8 @@ public final class RestoreContainer {
                 .addToArgs("--path=" + source.path(), "--into=" + NodeArguments.DATA_DIRECTORY)
                 .addAllToArgs(
                         source.sha256().map(sum -> "--sha256=" + sum).stream().toList())
+                .addAllToArgs(
+                        source.shard().map(index -> "--shard=" + index).stream().toList())
                 // Give the init container the same resources as the main container. They never run at the same time, so
                 // the pod's total requests and QoS class do not change.
                 .withResources(pod.getSpec().getContainers().getFirst().getResources())

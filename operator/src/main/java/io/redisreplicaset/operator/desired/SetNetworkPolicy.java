@@ -36,6 +36,9 @@ public final class SetNetworkPolicy {
         if (set.getSpec().shard() != null) {
             // The masters of a sharded set connect to each other to migrate slots and to broadcast messages.
             peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Labels.ofShard(set)));
+            peers.add(pods(
+                    Optional.of(set.getMetadata().getNamespace()),
+                    Map.of(BackupJobs.SET_LABEL, set.getSpec().shard().of())));
         }
         peers.add(pods(operatorNamespace, OPERATOR));
         peers.addAll(clients(set));

@@ -53,6 +53,10 @@ public final class ShardSets {
         if (!isAdopted(parent, index)) {
             spec.withObjectProperty("auth").set("secretRef", JSON.valueToTree(passwordSecret(parent)));
         }
+        // A shard that is created after the first round gets its slots by migration, and must start empty.
+        if (parent.getSpec().bootstrap() != null && parent.getStatus().term() == 0) {
+            spec.set("bootstrap", JSON.valueToTree(parent.getSpec().bootstrap()));
+        }
         return withSpec(parent, index, spec);
     }
 

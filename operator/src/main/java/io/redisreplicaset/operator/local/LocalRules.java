@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.local;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
@@ -23,6 +25,7 @@ final class LocalRules {
     /// @param running the last accepted manifest; null at startup
     static List<Problem> problems(RedisReplicaSet set, @Nullable HasMetadata running) {
         List<Problem> problems = unsupported(set);
+        problems.addAll(ofBackups(set.getSpec().backup(), set.getSpec().bootstrap()));
         if (set.getSpec().shard() != null) {
             problems.add(new Problem("spec.shard", "no value (run its RedisShardedSet instead)", "a shard"));
         }
@@ -38,6 +41,7 @@ final class LocalRules {
         if (adopt != null) {
             problems.add(new Problem("spec.adopt", "no value (rrs local does not support adoption)", adopt));
         }
+        problems.addAll(ofBackups(set.getSpec().backup(), set.getSpec().bootstrap()));
         for (int index = 0; index < set.getSpec().shards(); index++) {
             RedisReplicaSet shard = ShardSets.set(set, index);
             shard.getMetadata().setAnnotations(LocalShard.annotations(set, index));
@@ -47,6 +51,17 @@ final class LocalRules {
             problems.addAll(ShardedSetRules.problems(set, before.getSpec()));
         }
         return List.copyOf(problems);
+    }
+
+    private static List<Problem> ofBackups(@Nullable BackupPolicy backup, @Nullable BootstrapSpec bootstrap) {
+        List<Problem> problems = new ArrayList<>();
+        if (backup != null) {
+            problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));
+        }
+        if (bootstrap != null) {
+            problems.add(new Problem("spec.bootstrap", "no value (rrs local does not support backups)", "a backup"));
+        }
+        return problems;
     }
 
     private static List<Problem> unsupported(RedisReplicaSet set) {
@@ -60,12 +75,6 @@ final class LocalRules {
                     "spec.persistence.fromVolumeSnapshot",
                     "no value (rrs local does not support VolumeSnapshots)",
                     snapshot));
-        }
-        if (set.getSpec().backup() != null) {
-            problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));
-        }
-        if (set.getSpec().bootstrap() != null) {
-            problems.add(new Problem("spec.bootstrap", "no value (rrs local does not support backups)", "a backup"));
         }
         LocalSource.problem(set.getSpec()).ifPresent(problems::add);
         return problems;

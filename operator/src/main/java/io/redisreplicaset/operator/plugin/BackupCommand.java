@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,7 +44,9 @@ final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws PluginException, InterruptedException {
         try (NamedSet named = choice.open()) {
-            if (named.read().getSpec().backup() == null) {
+            Optional<RedisShardedSet> sharded = named.sharded();
+            BackupSubject set = sharded.isPresent() ? sharded.get() : named.read();
+            if (set.backupPolicy() == null) {
                 throw new PluginException(named.name() + " has no spec.backup.store. Configure one to take backups");
             }
             ObjectMeta metadata = new ObjectMetaBuilder()

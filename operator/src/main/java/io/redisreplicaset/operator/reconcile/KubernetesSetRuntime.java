@@ -93,7 +93,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final PlacementReconciler placement;
     private final ResourceRequests requests;
     private final TlsReconciler tls;
-    private final BackupScheduleReconciler backups;
+    private final BackupScheduleReconciler<RedisReplicaSet> backups;
     private final RestoreReconciler restore;
     private final SetSecrets secrets;
     private final RuntimeConfigSync profiles;
@@ -145,7 +145,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                 backgroundWrite.apply("replacing or moving pods"));
         this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.pvcs());
         this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
-        this.backups = new BackupScheduleReconciler(cluster.env(), cluster.backups());
+        this.backups = new BackupScheduleReconciler<>(cluster.env(), cluster.backups().cache());
         this.restore = new RestoreReconciler(cluster.env(), cluster.pods(), cluster.backups());
         this.secrets = secrets;
         this.profiles = new RuntimeConfigSync(this, secrets, cluster.steadyClock());
@@ -215,7 +215,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         return tls;
     }
 
-    BackupScheduleReconciler backups() {
+    BackupScheduleReconciler<RedisReplicaSet> backups() {
         return backups;
     }
 

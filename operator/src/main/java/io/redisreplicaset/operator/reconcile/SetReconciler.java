@@ -267,7 +267,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 .reconcile(
                         watched.runtime().stored(),
                         wait,
-                        watched.runtime().obstacles().source("scheduling backups"));
+                        watched.runtime().obstacles().source("scheduling backups")::end);
     }
 
     /// Reconciles as a standby: writes nothing and emits no Event.

@@ -128,7 +128,10 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         lastView = set.view();
         ShardingStep step = set.isPaused()
                 ? new ShardingStep(List.of(), ShardingStep.Activity.SUSPENDED, "")
-                : machine.step(set.view());
+                : set.restore()
+                        .conflict()
+                        .map(why -> new ShardingStep(List.of(), ShardingStep.Activity.BLOCKED, why))
+                        .orElseGet(() -> machine.step(set.view()));
         Map<Integer, List<String>> commands = new HashMap<>();
         Optional<ShardingAction.Save> save = Optional.empty();
         for (ShardingAction action : step.actions()) {
@@ -151,7 +154,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         failures.addAll(runtime.failures());
         ShardedPhase phase = ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
         RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures)
-                .status(save.map(ShardingAction.Save::next).orElse(set.view().state()));
+                .status(save.map(ShardingAction.Save::next).orElse(set.view().state()), runtime::conditions);
         if (!mayDefer(set, step, status)) {
             store(set, status, save);
         }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
@@ -29,6 +30,11 @@ public interface ShardedSetRuntime {
     /// The platform's own operations that are failing, for the status.
     default List<String> failures() {
         return List.of();
+    }
+
+    /// Lets the platform add, update or remove conditions of its own types.
+    default List<SetCondition> conditions(List<SetCondition> previous) {
+        return previous;
     }
 
     /// Stores the status, provided that the stored one has not changed since `read` came from [#resource].

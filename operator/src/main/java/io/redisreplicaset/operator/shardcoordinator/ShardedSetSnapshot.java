@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.backup.ShardedRestore;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.sharding.ObservedShard;
 import io.redisreplicaset.operator.sharding.ShardReport;
@@ -116,6 +117,16 @@ final class ShardedSetSnapshot {
     /// How long a shard drains before it is deleted.
     Duration drainPeriod() {
         return Duration.ofSeconds(resource.getSpec().template().terminationGracePeriodSeconds());
+    }
+
+    ShardedRestore restore() {
+        return new ShardedRestore(
+                resource,
+                shards.stream().map(RuntimeShard::resource).toList(),
+                shards.stream()
+                        .filter(shard -> report(shard).isPresent())
+                        .map(RuntimeShard::resource)
+                        .toList());
     }
 
     boolean isPaused() {

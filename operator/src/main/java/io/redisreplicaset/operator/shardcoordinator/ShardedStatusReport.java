@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.sharding.SlotRanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
 ///
@@ -25,10 +26,17 @@ record ShardedStatusReport(ShardedSetSnapshot set, ShardedPhase summary, List<St
     private static final Set<Phase> AT_REST = Set.of(Phase.RUNNING, Phase.PAUSED, Phase.HIBERNATED);
     private static final int COMPLETE = 100;
 
-    RedisShardedSetStatus status(ShardingState state) {
-        List<SetCondition> conditions = set.resource().getStatus().conditions();
+    /// @param ofPlatform updates the platform's own conditions
+    RedisShardedSetStatus status(ShardingState state, UnaryOperator<List<SetCondition>> ofPlatform) {
+        List<SetCondition> conditions =
+                ofPlatform.apply(set.resource().getStatus().conditions());
         for (SetCondition condition : conditions()) {
             conditions = condition.replacedIn(conditions);
+        }
+        Optional<SetCondition> restored =
+                set.restore().condition(state.term() > 0, set.view().now());
+        if (restored.isPresent()) {
+            conditions = restored.get().replacedIn(conditions);
         }
         return new RedisShardedSetStatus(
                 generation(),

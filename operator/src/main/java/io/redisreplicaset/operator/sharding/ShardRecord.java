@@ -18,7 +18,7 @@ public record ShardRecord(
         Optional<SlotMigration> pending,
         boolean hasCompleteCopy) {
 
-    static ShardRecord parse(String text) {
+    public static ShardRecord parse(String text) {
         List<String> words = ShardSyntax.split("slot record", text, " ", 8);
         String stage = words.get(6);
         return new ShardRecord(

@@ -1,7 +1,7 @@
 package io.redisreplicaset.operator.telemetry;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 
@@ -19,16 +19,10 @@ public record SetReference(String namespace, String name, String uid, String kin
         return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), backup.getKind());
     }
 
-    public static SetReference of(RedisShardedSet set) {
+    public static SetReference of(BackupSubject set) {
         ObjectMeta metadata = set.getMetadata();
-        return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), set.getKind());
-    }
-
-    public static SetReference of(RedisReplicaSet set) {
-        return new SetReference(
-                set.getMetadata().getNamespace(),
-                set.getMetadata().getName(),
-                set.getMetadata().getUid());
+        String kind = set instanceof RedisShardedSet ? RedisShardedSet.KIND : "RedisReplicaSet";
+        return new SetReference(metadata.getNamespace(), metadata.getName(), metadata.getUid(), kind);
     }
 
     /// Returns `namespace/name`, the prefix of log lines.

@@ -1,7 +1,9 @@
 package io.redisreplicaset.operator.transfer;
 
 import io.redisreplicaset.operator.backup.TransferResult;
+import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,8 +32,7 @@ record Archive(Store store) {
         MessageDigest digest = digest("SHA-256");
         store.write(path, new DigestInputStream(snapshot, digest), bytes);
         String sha256 = HexFormat.of().formatHex(digest.digest());
-        byte[] line =
-                (sha256 + "  " + path.substring(path.lastIndexOf('/') + 1) + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] line = (sha256 + "  " + fileName(path) + "\n").getBytes(StandardCharsets.UTF_8);
         store.write(path + CHECKSUM_SUFFIX, new ByteArrayInputStream(line), line.length);
         return new TransferResult(bytes, sha256);
     }
@@ -40,19 +41,45 @@ record Archive(Store store) {
     ///
     /// @param sha256 the expected checksum; empty to use the store's checksum file
     TransferResult fetch(String path, Optional<String> sha256, Path to) throws IOException {
-        String wanted = (sha256.isPresent() ? sha256 : checksum(path))
+        String wanted = wantedChecksum(path, sha256);
+        MessageDigest digest = digest("SHA-256");
+        try (InputStream in = open(path, digest)) {
+            return verified(path, wanted, digest, copy(path, in, to));
+        }
+    }
+
+    /// Reads the manifest of a sharded set's backup, and verifies it as [#fetch] does.
+    BackupManifest manifest(String path, Optional<String> sha256) throws IOException {
+        String wanted = wantedChecksum(path, sha256);
+        MessageDigest digest = digest("SHA-256");
+        try (InputStream in = open(path, digest)) {
+            byte[] content = in.readNBytes(BackupManifest.MAX_BYTES);
+            verified(path, wanted, digest, content.length);
+            return BackupManifest.parse(new String(content, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException malformed) {
+            throw new IOException(path + " is not a valid manifest: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private String wantedChecksum(String path, Optional<String> given) throws IOException {
+        return (given.isPresent() ? given : checksum(path))
                 .orElseThrow(() -> new IOException("the store has no " + path + CHECKSUM_SUFFIX
                         + ": the path is wrong, or the backup was never completed"));
-        MessageDigest digest = digest("SHA-256");
-        try (InputStream in = store.read(path).orElseThrow(() -> new IOException("the store has no " + path))) {
-            long bytes = copy(path, new DigestInputStream(in, digest), to);
-            String got = HexFormat.of().formatHex(digest.digest());
-            if (!got.equals(wanted)) {
-                throw new IOException(
-                        path + " is damaged: wanted SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
-            }
-            return new TransferResult(bytes, got);
+    }
+
+    private InputStream open(String path, MessageDigest digest) throws IOException {
+        return new DigestInputStream(
+                store.read(path).orElseThrow(() -> new IOException("the store has no " + path)), digest);
+    }
+
+    private static TransferResult verified(String path, String wanted, MessageDigest digest, long bytes)
+            throws IOException {
+        String got = HexFormat.of().formatHex(digest.digest());
+        if (!got.equals(wanted)) {
+            throw new IOException(
+                    path + " is damaged: wanted SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
         }
+        return new TransferResult(bytes, got);
     }
 
     /// Adds both paths to errors, because Java reports only "Premature EOF" or "No space left on device".
@@ -67,6 +94,26 @@ record Archive(Store store) {
     void remove(String path) throws IOException {
         store.remove(path + CHECKSUM_SUFFIX);
         store.remove(path);
+        if (BackupNames.isManifest(path)) {
+            removeShardFiles(path);
+        }
+    }
+
+    /// Deletes from the last file, which may be incomplete, to the first. An interrupted removal thus leaves no gap
+    /// that would hide files from the next one.
+    private void removeShardFiles(String manifestPath) throws IOException {
+        int complete = 0;
+        while (complete < ShardingIntent.MAX_SHARDS
+                && checksum(BackupManifest.filePath(manifestPath, complete)).isPresent()) {
+            complete++;
+        }
+        for (int number = complete; number >= 0; number--) {
+            remove(BackupManifest.filePath(manifestPath, number));
+        }
+    }
+
+    static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     private Optional<String> checksum(String path) throws IOException {

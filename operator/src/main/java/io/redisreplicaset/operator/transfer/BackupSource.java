@@ -22,9 +22,11 @@ import javax.net.ssl.SSLContext;
 /// The operator chose the node from a status that may be seconds old. This class therefore reads the master's current
 /// position, and starts the snapshot only once the node has reached it.
 record BackupSource(Address node, Address master, Optional<SSLContext> tls, List<String> passwords) {
-    private static final Duration REPLY = Duration.ofSeconds(10);
+    static final Duration REPLY = Duration.ofSeconds(10);
     private static final Duration CATCH_UP = Duration.ofSeconds(30);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    /// Short, because the backup of a sharded set polls while writes are paused.
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
     /// The read timeout for SYNC. A data node sends a keepalive newline every second while it writes the RDB.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -35,20 +37,33 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
     ///     mid-transfer
     TransferResult saveTo(Archive archive, String path) throws IOException, InterruptedException {
         HistoryPosition wanted;
-        try (NodeConnection connection = FirstConnection.DEFAULT.open(() -> open(master))) {
+        try (NodeConnection connection = connect(master)) {
             wanted = positionOfMaster(connection);
         }
-        try (NodeConnection connection = FirstConnection.DEFAULT.open(() -> open(node))) {
+        try (NodeConnection connection = connect(node)) {
             awaitPosition(connection, wanted);
             if (connection.call(REPLY, List.of("REPLCONF", "rdb-only", "1")) instanceof RespReply.Failure(String why)) {
                 throw new ProtocolException(node.host() + " refused to send a snapshot: " + why);
             }
             connection.send(List.of("SYNC"));
-            NodeConnection.Payload snapshot = connection.payload(READ_TIMEOUT);
-            return archive.save(path, snapshot.content(), snapshot.bytes());
+            return receive(connection, archive, path);
         } catch (EOFException | SocketException cut) {
-            throw new IOException(node.host() + " disconnected: " + cut.getMessage(), cut);
+            throw disconnected(cut);
         }
+    }
+
+    IOException disconnected(IOException cause) {
+        return new IOException(node.host() + " disconnected: " + cause.getMessage(), cause);
+    }
+
+    /// Streams the RDB that follows `SYNC` to the archive.
+    static TransferResult receive(NodeConnection connection, Archive archive, String path) throws IOException {
+        NodeConnection.Payload snapshot = connection.payload(READ_TIMEOUT);
+        return archive.save(path, snapshot.content(), snapshot.bytes());
+    }
+
+    NodeConnection connect(Address address) throws IOException {
+        return FirstConnection.DEFAULT.open(() -> open(address));
     }
 
     private NodeConnection open(Address address) throws IOException {
@@ -67,16 +82,20 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
         return seen.position();
     }
 
-    private void awaitPosition(NodeConnection connection, HistoryPosition wanted)
+    /// Waits until the data node has reached `wanted`, and returns its position.
+    HistoryPosition awaitPosition(NodeConnection connection, HistoryPosition wanted)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + CATCH_UP.toNanos();
-        for (Seen seen = readStatus(connection); seen.position().compareTo(wanted) < 0; seen = readStatus(connection)) {
+        Seen seen = readStatus(connection);
+        while (seen.position().compareTo(wanted) < 0) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException(node.host() + " is not in sync: wanted " + wanted + ", got " + seen.position()
                         + " after " + CATCH_UP.toSeconds() + " s");
             }
             Thread.sleep(POLL_INTERVAL);
+            seen = readStatus(connection);
         }
+        return seen.position();
     }
 
     private record Seen(String role, HistoryPosition position) {}

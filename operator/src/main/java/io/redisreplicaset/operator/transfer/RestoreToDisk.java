@@ -25,21 +25,43 @@ final class RestoreToDisk {
 
     /// Fetches the backup into the node's data directory, and returns a result message for the user.
     static String seed(Archive archive, String path, Optional<String> sha256, Path directory) throws IOException {
-        if (holdsData(directory)) {
-            throw new IOException("the node's volume already holds data, which a restore never overwrites");
-        }
+        requireUnused(directory);
         Path partial = directory.resolve(PARTIAL);
         try {
             TransferResult receipt = archive.fetch(path, sha256, partial);
-            byte[] note = path.getBytes(StandardCharsets.UTF_8);
-            DirectoryStore.writeDurably(directory.resolve(MARKER_FILE), new ByteArrayInputStream(note), note.length);
-            DirectoryStore.fsyncDirectory(directory);
+            mark(directory, path);
             Files.move(partial, directory.resolve(SNAPSHOT));
             DirectoryStore.fsyncDirectory(directory);
             return path + " is restored: " + receipt.line();
         } finally {
             Files.deleteIfExists(partial);
         }
+    }
+
+    /// Like [#seed], for one shard of the backup whose manifest is at `path`. A shard that the manifest does not
+    /// list had no slots, and starts empty.
+    static String seedShard(Archive archive, String path, Optional<String> sha256, int shard, Path directory)
+            throws IOException {
+        BackupManifest.Entry entry =
+                archive.manifest(path, sha256).ofShard(shard).orElse(null);
+        if (entry != null) {
+            return seed(archive, entry.pathBeside(path), Optional.of(entry.content().sha256()), directory);
+        }
+        requireUnused(directory);
+        mark(directory, path);
+        return path + " has no shard " + shard + ", which starts without slots";
+    }
+
+    private static void requireUnused(Path directory) throws IOException {
+        if (holdsData(directory)) {
+            throw new IOException("the node's volume already holds data, which a restore never overwrites");
+        }
+    }
+
+    private static void mark(Path directory, String path) throws IOException {
+        byte[] note = path.getBytes(StandardCharsets.UTF_8);
+        DirectoryStore.writeDurably(directory.resolve(MARKER_FILE), new ByteArrayInputStream(note), note.length);
+        DirectoryStore.fsyncDirectory(directory);
     }
 
     /// Whether the restore has already completed. The kubelet reruns init containers whenever it re-creates the pod

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.tls.Credentials;
@@ -69,27 +70,30 @@ public final class TransferCommand {
         }
     }
 
-    @Command(name = "save", description = "Streams a snapshot of a node into a store.")
+    @Command(
+            name = "save",
+            description = "Streams a snapshot of a node into a store. For a sharded set, PATH ends in .manifest, and"
+                    + " --node, --master and --password-file are given once per shard.")
     static final class Save extends Transfer {
         @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
         private String path = "";
 
         @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "The data node to back up.")
-        private String node = "";
+        private List<String> nodes = new ArrayList<>();
 
         @Option(
                 names = "--master",
                 required = true,
                 paramLabel = "HOST:PORT",
                 description = "The master, whose current offset the node must reach first.")
-        private String master = "";
+        private List<String> masters = new ArrayList<>();
 
         @Option(
                 names = "--password-file",
                 required = true,
                 paramLabel = "FILE",
                 description = "Passwords of the user replicaset:backup, one per line.")
-        private Path passwordFile = Path.of("");
+        private List<Path> passwordFiles = new ArrayList<>();
 
         @Option(
                 names = "--tls",
@@ -105,8 +109,7 @@ public final class TransferCommand {
 
         @Override
         String run() throws IOException, InterruptedException, InvalidTlsSecretException {
-            List<String> passwords = Files.readAllLines(passwordFile);
-            BackupSource source = new BackupSource(address(node), address(master), context(), passwords);
+            List<BackupSource> sources = sources();
             Archive archive = store.open();
             archive.requireFree(path);
             for (String earlier : discarded) {
@@ -120,7 +123,30 @@ public final class TransferCommand {
                             .println("Cannot remove the files of an earlier attempt: " + PlainReason.of(refused));
                 }
             }
-            return source.saveTo(archive, path).line();
+            if (!BackupNames.isManifest(path)) {
+                return sources.getFirst().saveTo(archive, path).line();
+            }
+            List<ConsistentCut.Connector> shards = sources.stream()
+                    .<ConsistentCut.Connector>map(source -> () -> new CutConnections(source))
+                    .toList();
+            return new ConsistentCut(shards, System::nanoTime, Thread::sleep)
+                    .saveTo(archive, path)
+                    .line();
+        }
+
+        private List<BackupSource> sources() throws IOException, InvalidTlsSecretException {
+            int wanted = BackupNames.isManifest(path) ? nodes.size() : 1;
+            if (nodes.size() != wanted || masters.size() != wanted || passwordFiles.size() != wanted) {
+                throw new IOException("--node, --master and --password-file: wanted " + wanted + " of each, got "
+                        + nodes.size() + ", " + masters.size() + " and " + passwordFiles.size());
+            }
+            Optional<SSLContext> context = context();
+            List<BackupSource> sources = new ArrayList<>();
+            for (int i = 0; i < wanted; i++) {
+                List<String> passwords = Files.readAllLines(passwordFiles.get(i));
+                sources.add(new BackupSource(address(nodes.get(i)), address(masters.get(i)), context, passwords));
+            }
+            return sources;
         }
 
         private static Address address(String text) throws IOException {
@@ -158,12 +184,21 @@ public final class TransferCommand {
         @Option(names = "--into", required = true, paramLabel = "FOLDER", description = "The node's data directory.")
         private Path into = Path.of("");
 
+        @Option(names = "--shard", paramLabel = "INDEX", description = "The shard to restore, if PATH is a manifest.")
+        private @Nullable Integer shard;
+
         @Override
         String run() throws IOException {
             // Check before opening the store, whose Secret may have been deleted since the restore.
-            return RestoreToDisk.isDone(into)
-                    ? "The backup was already restored"
-                    : RestoreToDisk.seed(store.open(), path, Optional.ofNullable(sha256), into);
+            if (RestoreToDisk.isDone(into)) {
+                return "The backup was already restored";
+            }
+            if (BackupNames.isManifest(path) == (shard == null)) {
+                throw new IOException("--shard: wanted it for a manifest and for no other file, got the path " + path);
+            }
+            return shard == null
+                    ? RestoreToDisk.seed(store.open(), path, Optional.ofNullable(sha256), into)
+                    : RestoreToDisk.seedShard(store.open(), path, Optional.ofNullable(sha256), shard, into);
         }
     }
 

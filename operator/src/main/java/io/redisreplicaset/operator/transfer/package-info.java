@@ -17,6 +17,8 @@
 /// | `AwsClients`, `AwsFailure` | the SDK's clients with proxy, CA and retries; its errors as one line |
 /// | `FirstConnection` | retries while a new pod has no network |
 /// | `BackupSource` | verifies that a data node has caught up, and streams its RDB |
+/// | `ConsistentCut`, `BackupManifest` | backs up all shards as of one instant; the list of their files |
+/// | `CutShard`, `CutConnections` | one shard's part in that; its implementation with `REPLICASET CUT` |
 /// | `Archive` | saves and fetches RDB files with their checksums |
 /// | `RestoreToDisk` | restores a backup to a new data node's disk |
 @NullMarked

@@ -43,6 +43,8 @@ final class ShardedApiServerIT {
             orders    | {shards: 1, shard: 2}                                       | spec.shard
             orders-s1 | {shards: 1}                                                 | metadata.name
             orders    | {shards: 1, adopt: orders}                                  | spec.adopt
+            orders    | {shards: 1, backup: {store: {}}}                            | spec.backup.store
+            orders    | {shards: 1, adopt: a, bootstrap: {fromBackup: {name: b}}}   | spec.bootstrap
             orders    | {shards: 1, template: {replica: 3}}                         | spec.template.replica
             orders    | {shards: 1, template: {replicas: 2, durability: Quorum}}    | spec.template.durability
             orders    | {shards: 1, template: {config: {port: 1}}}                  | spec.template.config
@@ -77,6 +79,8 @@ final class ShardedApiServerIT {
             template: {tls: {allowPlain: true}} | template: {replicas: 5}                  |
             template: {}                        | template: {tls: {}}                      | spec.template.tls
             template: {tls: {}}                 | template: {}                             | spec.template.tls
+            bootstrap: {fromBackup: {name: b}}  | template: {}                             |
+            template: {}                        | bootstrap: {fromBackup: {name: b}}       | spec.bootstrap
             adopt: cache                        | template: {}                             | spec.adopt
             template: {}                        | template: {auth: {secretRef: {name: a}}} | spec.template.auth
             template: {} | template: {persistence: {enabled: true, size: 1Gi}} | spec.template.persistence.enabled

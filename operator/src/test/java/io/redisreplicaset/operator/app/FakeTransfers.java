@@ -45,6 +45,11 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
         return end.getReady();
     }
 
+    /// The directory that stands in for the PVC of a backup store.
+    Path store() {
+        return directory.resolve("store");
+    }
+
     /// Runs each Job that has no pod yet to completion.
     void runJobs() throws IOException {
         for (Job job : client.batch().v1().jobs().inNamespace(namespace).list().getItems()) {
@@ -90,8 +95,9 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
                     .filter(each -> each.getName().equals(mount.getName()))
                     .findFirst()
                     .orElseThrow();
+            Path persistent = volume.getName().equals("backup-store") ? store() : disk;
             Path mountDirectory =
-                    Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
+                    Files.createDirectories(volume.getSecret() == null ? persistent : root.resolve(volume.getName()));
             if (volume.getSecret() != null) {
                 Secret secret = client.secrets()
                         .inNamespace(namespace)

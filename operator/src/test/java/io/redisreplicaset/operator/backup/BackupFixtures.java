@@ -35,9 +35,14 @@ final class BackupFixtures {
                 .withGeneration(1L)
                 .withCreationTimestamp(CREATED.toString())
                 .build());
+        set.setStatus(status("cache", replicas));
+        return set;
+    }
+
+    static RedisReplicaSetStatus status(String name, int replicas) {
         List<DataNodeStatus> nodes = IntStream.rangeClosed(0, 2)
                 .mapToObj(i -> new DataNodeStatus(
-                        "cache-" + i,
+                        name + "-" + i,
                         i == 0 ? NodeRole.MASTER : NodeRole.REPLICA,
                         null,
                         true,
@@ -47,11 +52,10 @@ final class BackupFixtures {
                         null,
                         null))
                 .toList();
-        set.setStatus(RedisReplicaSetStatus.empty().toBuilder()
-                .master("cache-0")
+        return RedisReplicaSetStatus.empty().toBuilder()
+                .master(name + "-0")
                 .nodes(nodes)
-                .build());
-        return set;
+                .build();
     }
 
     static Instant day(int number) {

@@ -61,11 +61,11 @@ final class TransferPodsTest {
     private static List<Job> jobs(RedisReplicaSetBackup backup, String spec) {
         return List.of(
                 BackupJobs.saving(backup, set(spec), "image"),
-                BackupJobs.removing(backup, SpecYaml.spec(spec), "image"));
+                BackupJobs.removing(backup, Optional.of(set(spec)), "image"));
     }
 
     private static RestoreContainer.Source source(String store) {
-        return new RestoreContainer.Source(store(store), "a.rdb", Optional.empty());
+        return new RestoreContainer.Source(store(store), "a.rdb", Optional.empty(), Optional.empty());
     }
 
     private static Pod restoring(String store) {

@@ -123,7 +123,9 @@ final class AofRewrites {
         boolean lacksBase = writer.stage() == Stage.WITHOUT_BASE;
         long longest = lacksBase ? MAX_BACKOFF_WITHOUT_BASE_SECONDS : MAX_BACKOFF_SECONDS;
         long pauseSeconds = Math.min(longest, (1L << Math.min(failures, Integer.SIZE)) / 2);
-        if (!mayBegin() || !snapshotScheduler.mayBegin(nowNanos) || !(lacksBase || hasGrown())) {
+        if (!mayBegin()
+                || !snapshotScheduler.mayBegin(nowNanos)
+                || !(lacksBase || (hasGrown() && !snapshotScheduler.isReserved()))) {
             return;
         }
         if (nowNanos - failedNanos >= pauseSeconds * SECOND_NANOS) {

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The master's state for one replica: its REPLCONF options and, after PSYNC, its session and stream cursor.
 public final class ReplicaPeer {
+    /// The longest time that a backup Job may run.
+    private static final long CUT_TIMEOUT_NANOS = 86_400_000_000_000L;
+
     private final Client client;
     private final ReplicaOutput output;
     private final OutputLimitWatch outputLimit = new OutputLimitWatch();
@@ -28,6 +31,10 @@ public final class ReplicaPeer {
 
     boolean wantsSnapshotOnly;
     boolean wantsNoKeys;
+
+    /// Whether this is the backup Job of a sharded set. It is notified when its snapshot begins, but reads it only
+    /// after those of other shards, so `repl-timeout` does not apply.
+    boolean isCut;
 
     /// Whether an RDB without keys should still include functions.
     boolean wantsFunctions;
@@ -146,7 +153,7 @@ public final class ReplicaPeer {
             sentBytesSeen = sent;
             attached.progressed(nowNanos);
         }
-        return attached.due(timeoutNanos, output.pendingBytes() > 0, nowNanos);
+        return attached.due(isCut ? CUT_TIMEOUT_NANOS : timeoutNanos, output.pendingBytes() > 0, nowNanos);
     }
 
     /// The replica's announced host, or else the remote host of its connection.

@@ -289,7 +289,10 @@ public final class ReplicaRegistry {
     void snapshotSent(ReplicaPeer peer) {
         if (peer.wantsSnapshotOnly) {
             detach(peer);
-            peer.client().connection().closeAfterFlush();
+            // The kernel soon discards the unsent bytes of a closed socket, and a cut may be read much later.
+            if (!peer.isCut) {
+                peer.client().connection().closeAfterFlush();
+            }
         }
     }
 

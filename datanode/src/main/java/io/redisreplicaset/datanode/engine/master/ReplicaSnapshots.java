@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.master;
 
 import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.command.stats.NodeStats;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -149,6 +150,14 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
                 settings.getLong(Directives.REPL_DISKLESS_SYNC_MAX_REPLICAS));
     }
 
+    /// Marks the client as the backup Job of a sharded set, and returns whether its snapshot would begin at once.
+    public boolean prepareCut(Client client, long nowNanos) {
+        ReplicaPeer peer = roster.peer(client);
+        peer.isCut = true;
+        peer.wantsSnapshotOnly = true;
+        return snapshotScheduler.mayBegin(nowNanos) && SnapshotSharing.mayJoin(groups.size());
+    }
+
     /// Whether no RDB transfer is in progress.
     public boolean isIdle() {
         return groups.isEmpty();
@@ -193,7 +202,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         if (!replica.wantsSnapshotOnly) {
             replica.setCursor(lineage.stream().cursorAt(nextOffset));
         }
-        if (replica.usesPsync()) {
+        if (replica.usesPsync() || replica.isCut) {
             byte[] line = Ascii.bytes("+FULLRESYNC " + lineage.history().id() + " " + (nextOffset - 1) + "\r\n");
             replica.client().connection().send(line, 0, line.length);
         }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
 
+import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -37,6 +38,7 @@ import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /// Makes this node part of a replica set. The rest of the server calls it to check whether reads and writes are
 /// allowed, from the event loop, and at shutdown.
@@ -230,6 +232,16 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     public Optional<MembershipStatus> status() {
         return Optional.ofNullable(machine.membershipIfLoaded())
                 .map(membership -> membership.status(env.clock().nanos()));
+    }
+
+    /// See [NodeMembership#hasReachedMajoritySince].
+    public boolean hasReachedMajoritySince(long nanos) {
+        return machine.membership().hasReachedMajoritySince(nanos);
+    }
+
+    /// Sets the handler of `REPLICASET CUT`, which only a shard has.
+    public void connectCut(Consumer<Invocation> handler) {
+        command.connectCut(handler);
     }
 
     /// The import status; empty unless this is the master of a replica set with an external source.

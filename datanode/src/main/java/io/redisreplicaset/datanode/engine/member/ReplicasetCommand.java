@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class ReplicasetCommand implements MembershipControl {
     private final InternalPassword password;
     private final MemberMachine machine;
     private @Nullable SourceCommand source;
+    private Optional<Consumer<Invocation>> cut = Optional.empty();
 
     ReplicasetCommand(Clock clock, InternalPassword password, MemberMachine machine) {
         this.clock = clock;
@@ -46,9 +48,16 @@ final class ReplicasetCommand implements MembershipControl {
         source = ofSource;
     }
 
+    void connectCut(Consumer<Invocation> handler) {
+        cut = Optional.of(handler);
+    }
+
     private ShardControl shard() {
-        return machine.shard()
-                .orElseThrow(() -> new ErrorReply("ERR This node is not in cluster mode: set replicaset-shard"));
+        return machine.shard().orElseThrow(ReplicasetCommand::notAShard);
+    }
+
+    private static ErrorReply notAShard() {
+        return new ErrorReply("ERR This node is not in cluster mode: set replicaset-shard");
     }
 
     private SourceCommand source() {
@@ -142,6 +151,10 @@ final class ReplicasetCommand implements MembershipControl {
                 in.secret(5);
                 client(in, nowNanos);
                 in.client().connection().acceptHandoff(in.bytes(5));
+            }
+            case "cut" -> {
+                require(in, 3, 3);
+                cut.orElseThrow(ReplicasetCommand::notAShard).accept(in);
             }
             case "slots" -> {
                 require(in, 4, Integer.MAX_VALUE);
@@ -314,6 +327,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Replicate from an external server, or cut over from it.",
                 "SLOTS <setId> REPORT|MAP|FREEZE|ASSIGN|MOVE|CANCEL [<arg> ...]",
                 "    Report, assign or migrate the hash slots of a shard.",
+                "CUT RESERVE|CHECK|HOLD|RELEASE|CONFIRM",
+                "    Briefly pause a shard's writes, to back up all shards at one instant.",
                 "YIELD",
                 "    Stop accepting writes. Sent at cut-over by a set that imports from this one.",
                 "WATCH",

@@ -312,6 +312,11 @@ public final class Replication
         requests.sync(in);
     }
 
+    /// See [ReplicaSnapshots#prepareCut].
+    public boolean prepareCut(Client client, long nowNanos) {
+        return snapshots.prepareCut(client, nowNanos);
+    }
+
     @Override
     public void failover(Invocation in) {
         connected().failover().run(in);

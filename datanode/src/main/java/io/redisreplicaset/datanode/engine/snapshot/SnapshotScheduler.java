@@ -96,6 +96,7 @@ public final class SnapshotScheduler implements EventLoopTask {
     private @Nullable Running running;
     private long backoffUntilNanos;
     private long lastHeldBytes;
+    private boolean isReserved;
     private CopyOnWriteSchedule schedule;
 
     /// The state of the running snapshot job.
@@ -176,6 +177,15 @@ public final class SnapshotScheduler implements EventLoopTask {
     /// Whether an automatic snapshot may start now.
     public boolean mayBegin(long nowNanos) {
         return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsDefrag(nowNanos);
+    }
+
+    /// Whether save points and rewrites of a grown AOF must wait, because a backup is about to need a snapshot.
+    public boolean isReserved() {
+        return isReserved;
+    }
+
+    public void setReserved(boolean wanted) {
+        isReserved = wanted;
     }
 
     /// Whether to let defragmentation finish before retrying a snapshot that ran out of memory. Defragmentation

@@ -354,7 +354,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             return;
         }
         SavePoint due = status.due();
-        if (due != null) {
+        if (due != null && !scheduler.isReserved()) {
             env.log().notice(due.changes() + " changes in " + due.seconds() + " seconds. Saving...");
             begin();
         }

@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.port.WritePauseReason;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Tracks the pauses from CLIENT PAUSE, FAILOVER and shutdown, and decides which requests must wait.
+/// Tracks the pauses from CLIENT PAUSE, FAILOVER, backups and shutdown, and decides which requests must wait.
 public final class PauseGate {
     private long endMillis;
     private boolean onlyWrites;
@@ -74,6 +74,7 @@ public final class PauseGate {
         return switch (holds.iterator().next()) {
             case SHUTDOWN -> "shutdown_in_progress";
             case FAILOVER -> "failover_in_progress";
+            case BACKUP -> "backup_in_progress";
         };
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 /// The [SlotRecord] that belongs to this node's data. Every member keeps it, even outside cluster mode, because an
 /// adopted set enters that mode one node at a time.
 ///
-/// The stored text has the replica set's ID after the record's words. A record of another set, which arrives with a
-/// restored backup or an import, is ignored.
+/// The stored text has the replica set's ID after the record's words. A record of another set is ignored, unless a
+/// shard was restored from that set's backup.
 public final class SlotRecordStore {
     private static final int SET_ID_WORD = 8;
 
@@ -25,6 +25,7 @@ public final class SlotRecordStore {
     private Runnable onChange = () -> {};
     private BooleanSupplier isMaster = () -> false;
     private String lastWarning = "";
+    private boolean isRestoredShard;
 
     SlotRecordStore(Settings settings, NodeLog log) {
         this.settings = settings;
@@ -36,6 +37,12 @@ public final class SlotRecordStore {
     public void connect(Runnable listener, BooleanSupplier master) {
         onChange = listener;
         isMaster = master;
+    }
+
+    /// Makes a shard keep the record in its restored backup as an unconfirmed one, from which the operator learns
+    /// the backup's layout.
+    public void acceptRestored() {
+        isRestoredShard = configuredShard() >= 0;
     }
 
     /// The record that a node in cluster mode obeys. Another shard's record counts as an unconfirmed one.
@@ -101,7 +108,8 @@ public final class SlotRecordStore {
     private Optional<SlotRecord> decode(byte[] value) {
         String text = new String(value, StandardCharsets.US_ASCII);
         String[] words = text.split(" ", -1);
-        if (words.length <= SET_ID_WORD || !words[SET_ID_WORD].equals(settings.get(Directives.REPLICASET_ID))) {
+        boolean isOwn = words.length > SET_ID_WORD && words[SET_ID_WORD].equals(settings.get(Directives.REPLICASET_ID));
+        if (!isOwn && !isRestoredShard) {
             if (configuredShard() < 0) {
                 warn("The data comes from one shard of a sharded set. It lacks the keys of the other shards, and"
                         + " may have outdated keys of slots that were migrating");
@@ -109,7 +117,8 @@ public final class SlotRecordStore {
             return Optional.empty();
         }
         try {
-            return Optional.of(SlotRecord.parse(text));
+            SlotRecord parsed = SlotRecord.parse(text);
+            return Optional.of(isOwn ? parsed : parsed.atPromotion(false));
         } catch (IllegalArgumentException invalid) {
             warn("The slot record is invalid, so the operator must confirm the slots: " + invalid.getMessage());
             return Optional.of(SlotRecord.absent(Math.max(0, configuredShard())).atPromotion(false));

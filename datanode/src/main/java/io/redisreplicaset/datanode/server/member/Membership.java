@@ -82,6 +82,7 @@ public record Membership(
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
         Optional<String> restoredFor = Optional.of(setId).filter(_ -> Files.exists(directory.resolve(RESTORED)));
+        restoredFor.ifPresent(_ -> core.dataset().runtimeState().slotRecord().acceptRestored());
         return Optional.of(new Membership(member, peers, masterPort, disk, restoredFor));
     }
 

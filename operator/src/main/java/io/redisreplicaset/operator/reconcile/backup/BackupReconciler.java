@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile.backup;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,16 +15,19 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
-import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.backup.BackupMachine;
 import io.redisreplicaset.operator.backup.BackupResult;
 import io.redisreplicaset.operator.backup.BackupStep;
 import io.redisreplicaset.operator.backup.JobOutcome;
+import io.redisreplicaset.operator.backup.ShardedBackups;
 import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.Warnings;
 import io.redisreplicaset.operator.reconcile.pod.PodSecurityIds;
@@ -37,6 +41,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -104,11 +109,10 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
 
     /// Advances the backup by one step, and returns whether another reconcile is needed.
     private boolean step(RedisReplicaSetBackup backup) {
-        Optional<RedisReplicaSet> set = Optional.ofNullable(client.resources(RedisReplicaSet.class)
-                .inNamespace(backup.getMetadata().getNamespace())
-                .withName(backup.getSpec().setName())
-                .get());
-        BackupStep step = new BackupMachine(backup, set, wallClock.instant()).next(outcome(backup));
+        Optional<BackupSubject> set =
+                named(RedisReplicaSet.class, backup).or(() -> shardedSet(backup));
+        List<RedisReplicaSet> shards = set.orElse(null) instanceof RedisShardedSet parent ? members(parent) : List.of();
+        BackupStep step = new BackupMachine(backup, set, shards, wallClock.instant()).next(outcome(backup));
         switch (step) {
             case BackupStep.Rest(), BackupStep.Wait() -> {}
             case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
@@ -118,9 +122,9 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                 }
             }
             case BackupStep.StartSaving(RedisReplicaSet own) -> create(BackupJobs.saving(backup, own, image));
-            case BackupStep.StartRemoving() ->
-                create(BackupJobs.removing(
-                        backup, set.map(RedisReplicaSet::getSpec).orElseGet(RedisReplicaSetSpec::defaults), image));
+            case BackupStep.StartSavingShards(RedisShardedSet own, List<RedisReplicaSet> members) ->
+                create(BackupJobs.savingShards(backup, own, members, image));
+            case BackupStep.StartRemoving() -> create(BackupJobs.removing(backup, set, image));
             case BackupStep.Forget() -> {
                 client.resource(backup).delete();
                 metrics.wrote("backup");
@@ -132,6 +136,35 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
             }
         }
         return !(step instanceof BackupStep.Rest);
+    }
+
+    private <S extends HasMetadata & BackupSubject> Optional<BackupSubject> named(
+            Class<S> kind, RedisReplicaSetBackup backup) {
+        return Optional.ofNullable(client.resources(kind)
+                .inNamespace(backup.getMetadata().getNamespace())
+                .withName(backup.getSpec().setName())
+                .get());
+    }
+
+    /// An upgraded installation may lack the permissions for sharded sets, and then has none.
+    private Optional<BackupSubject> shardedSet(RedisReplicaSetBackup backup) {
+        try {
+            return named(RedisShardedSet.class, backup);
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw refused;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private List<RedisReplicaSet> members(RedisShardedSet parent) {
+        var sets = client.resources(RedisReplicaSet.class)
+                .inNamespace(parent.getMetadata().getNamespace());
+        return ShardedBackups.members(parent).stream()
+                .map(index -> sets.withName(ShardSets.name(parent, index)).get())
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /// Saves the backup's result in an annotation before the status marks the backup as completed. An API error is

@@ -1,19 +1,22 @@
 package io.redisreplicaset.operator.reconcile.backup;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupSubject;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.backup.BackupHealth;
 import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.backup.Retention;
 import io.redisreplicaset.operator.backup.Schedule;
 import io.redisreplicaset.operator.failure.PlainReason;
-import io.redisreplicaset.operator.reconcile.kube.Obstacles;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
@@ -21,19 +24,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Applies one replica set's backup schedule and retention, and reports its backup health. Confined to the reconcile
+/// Applies one set's backup schedule and retention, and reports its backup health. Confined to the reconcile
 /// thread.
-public final class BackupScheduleReconciler {
+public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubject> {
     private final OperatorEnvironment env;
-    private final Backups backupCache;
+    private final InformerEventSource<RedisReplicaSetBackup, S> backupCache;
 
     // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
     private @Nullable String cron;
     private Optional<Schedule> schedule = Optional.empty();
 
-    public BackupScheduleReconciler(OperatorEnvironment env, Backups backupCache) {
+    public BackupScheduleReconciler(OperatorEnvironment env, InformerEventSource<RedisReplicaSetBackup, S> backupCache) {
         this.env = env;
         this.backupCache = backupCache;
     }
@@ -41,28 +45,33 @@ public final class BackupScheduleReconciler {
     /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.
     ///
     /// @return the shorter of `wait` and the time until the next scheduled backup
-    public Duration reconcile(RedisReplicaSet set, Duration wait, Obstacles.Source outcome) {
-        BackupPolicy policy = set.getSpec().backup();
+    public Duration reconcile(S set, Duration wait, Consumer<List<String>> outcome) {
+        BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
-            outcome.end(List.of());
+            outcome.accept(List.of());
             return wait;
         }
         Instant now = env.wallClock().instant();
-        List<RedisReplicaSetBackup> backups = backupCache.of(set);
+        List<RedisReplicaSetBackup> backups = backupsOf(set);
         try {
             schedule(policy).flatMap(times -> times.due(set, backups, now)).ifPresent(this::create);
             // Expire only one backup per reconcile, so that a long series of API writes cannot delay a failover. This
             // write triggers another reconcile, which expires the next.
             unneeded(set, Retention.surplus(set, backups)).ifPresent(backup -> expire(backup, now));
-            outcome.end(List.of());
+            outcome.accept(List.of());
         } catch (KubernetesClientException refused) {
-            outcome.end(List.of("Backups: " + PlainReason.of(refused)));
+            outcome.accept(List.of("Backups: " + PlainReason.of(refused)));
         }
         return schedule(policy)
                 .flatMap(times -> times.after(now))
                 .map(next -> Duration.between(now, next))
                 .filter(until -> until.compareTo(wait) < 0)
                 .orElse(wait);
+    }
+
+    /// Returns all backups with this set's name, including those of deleted sets with the same name.
+    public List<RedisReplicaSetBackup> backupsOf(S set) {
+        return List.copyOf(backupCache.getSecondaryResources(set));
     }
 
     private void create(RedisReplicaSetBackup backup) {
@@ -73,7 +82,7 @@ public final class BackupScheduleReconciler {
     }
 
     /// Returns the first backup beyond the retention limit that no new set is being restored from.
-    private Optional<RedisReplicaSetBackup> unneeded(RedisReplicaSet set, List<RedisReplicaSetBackup> surplus) {
+    private Optional<RedisReplicaSetBackup> unneeded(S set, List<RedisReplicaSetBackup> surplus) {
         if (surplus.isEmpty()) {
             return Optional.empty();
         }
@@ -95,20 +104,28 @@ public final class BackupScheduleReconciler {
     }
 
     /// Returns the status with the `BackedUp` condition, or without it if `spec.backup` is unset.
-    public RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
-        BackupPolicy policy = set.getSpec().backup();
+    public RedisReplicaSetStatus describe(S set, RedisReplicaSetStatus status) {
+        return condition(set)
+                .map(status.toBuilder()::condition)
+                .orElseGet(() -> status.toBuilder().withoutCondition(ConditionType.BACKED_UP))
+                .build();
+    }
+
+    /// Updates the backup metrics, and returns the `BackedUp` condition unless `spec.backup` is unset.
+    public Optional<SetCondition> condition(S set) {
+        BackupPolicy policy = set.backupPolicy();
         if (policy == null) {
             env.metrics().backups().forget(SetReference.of(set));
-            return status.toBuilder().withoutCondition(ConditionType.BACKED_UP).build();
+            return Optional.empty();
         }
         BackupHealth health = BackupHealth.of(
                 set,
                 policy,
                 schedule(policy),
-                backupCache.of(set),
+                backupsOf(set),
                 env.wallClock().instant());
         env.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
-        return status.toBuilder().condition(health.condition()).build();
+        return Optional.of(health.condition());
     }
 
     private Optional<Schedule> schedule(BackupPolicy policy) {

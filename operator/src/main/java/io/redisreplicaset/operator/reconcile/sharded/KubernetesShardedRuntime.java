@@ -5,35 +5,41 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Connects the coordinator of one sharded set to Kubernetes.
 final class KubernetesShardedRuntime implements ShardedSetRuntime {
     private final ShardedContext cluster;
     private final OperatorEnvironment env;
     private final SharedObjects shared;
+    private final ShardedSetBackups backups;
     private final SetJournal journal = new SetJournal();
     private Optional<Refusal> refusal = Optional.empty();
 
     /// The resource as last read from or written to the API server.
     private volatile RedisShardedSet stored;
 
-    KubernetesShardedRuntime(RedisShardedSet set, ShardedContext cluster, SharedObjects shared) {
+    KubernetesShardedRuntime(
+            RedisShardedSet set, ShardedContext cluster, SharedObjects shared, ShardedSetBackups backups) {
         this.stored = set;
         this.cluster = cluster;
         this.env = cluster.env();
         this.shared = shared;
+        this.backups = backups;
     }
 
     /// Returns the latest resource. A cached one with another resourceVersion may be newer or older than the last
@@ -77,7 +83,18 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public List<String> failures() {
-        return shared.failures();
+        return Stream.concat(shared.failures().stream(), backups.failures().stream())
+                .toList();
+    }
+
+    @Override
+    public ShardingIntent intent(ShardingIntent fromSpec) {
+        return backups.intent(stored, fromSpec);
+    }
+
+    @Override
+    public List<SetCondition> conditions(List<SetCondition> previous) {
+        return backups.describe(stored, previous);
     }
 
     @Override

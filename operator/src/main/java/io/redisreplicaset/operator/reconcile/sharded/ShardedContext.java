@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.reconcile.sharded;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
@@ -16,4 +17,5 @@ record ShardedContext(
         OperatorEnvironment env,
         ShardStore shards,
         InformerEventSource<Service, RedisShardedSet> services,
+        InformerEventSource<RedisReplicaSetBackup, RedisShardedSet> backups,
         BiFunction<Integer, RedisReplicaSet, RuntimeShard> observer) {}

@@ -19,6 +19,7 @@ import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.page.DashboardShardedSet;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import java.time.Duration;
@@ -66,8 +67,9 @@ public final class ShardedSetReconciler implements Reconciler<RedisShardedSet>, 
     public List<EventSource<?, RedisShardedSet>> prepareEventSources(EventSourceContext<RedisShardedSet> context) {
         var shards = informer(RedisReplicaSet.class, context);
         var services = informer(Service.class, context);
-        cluster = new ShardedContext(env, new ShardStore(env, shards), services, observer);
-        return List.of(shards, services, wakeups);
+        var backups = Backups.informer(RedisShardedSet.class, context);
+        cluster = new ShardedContext(env, new ShardStore(env, shards), services, backups, observer);
+        return List.of(shards, services, backups, wakeups);
     }
 
     private static <T extends HasMetadata> InformerEventSource<T, RedisShardedSet> informer(

@@ -19,6 +19,7 @@ final class WatchedShardedSet implements AutoCloseable {
     private final SetReference reference;
     private final Runnable wake;
     private final SharedObjects shared;
+    private final ShardedSetBackups backups;
     private final KubernetesShardedRuntime runtime;
     private volatile @Nullable ShardedSetCoordinator coordinator;
 
@@ -27,7 +28,8 @@ final class WatchedShardedSet implements AutoCloseable {
         this.reference = SetReference.of(set);
         this.wake = wake;
         this.shared = new SharedObjects(cluster);
-        this.runtime = new KubernetesShardedRuntime(set, cluster, shared);
+        this.backups = new ShardedSetBackups(cluster);
+        this.runtime = new KubernetesShardedRuntime(set, cluster, shared, backups);
     }
 
     boolean isFor(RedisShardedSet set) {
@@ -43,6 +45,7 @@ final class WatchedShardedSet implements AutoCloseable {
         List<Problem> problems = ShardedSetRules.problems(set, null);
         cluster.shards().adoptOrphans(set);
         Instant next = shared.reconcile(set, problems.isEmpty());
+        next = Collections.min(List.of(next, backups.reconcile(set, problems.isEmpty())));
         boolean hasShards = !cluster.shards().of(set).isEmpty();
         Optional<Refusal> refusal = Refusal.of(problems, hasShards ? List.of() : shared.failures());
         runtime.refuse(refusal);
@@ -79,5 +82,6 @@ final class WatchedShardedSet implements AutoCloseable {
         coordinator = null;
         shared.expire();
         cluster.env().metrics().shardedSets().forget(reference);
+        cluster.env().metrics().backups().forget(reference);
     }
 }

@@ -1,0 +1,146 @@
+package io.redisreplicaset.datanode.engine.cut;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.slots.SlotRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CutPauseTest {
+    private static final String OWNERS = "0-99:0:3.0:0.0.0.0,100-16383:1:3.0:0.0.0.0";
+    private static final SlotRecord QUIET = SlotRecord.parse("0 3 1 0 " + OWNERS + " - - -");
+    private static final String IMPORTING = "0 3 1 0 " + OWNERS + " - IMPORTING 3.1.7.1:0:3.1:100";
+    private static final long JOB = 1;
+    private static final long OTHER_JOB = 2;
+
+    private final FakeMaster master = new FakeMaster();
+    private final CutPause pause = new CutPause(master, 0);
+
+    private static final class FakeMaster implements CutPause.Master {
+        long epoch = 7;
+        boolean acceptsWrites = true;
+        SlotRecord record = QUIET;
+        boolean hasHiddenKeys;
+        long majorityContactNanos;
+        boolean isPaused;
+
+        @Override
+        public long epoch() {
+            return epoch;
+        }
+
+        @Override
+        public boolean acceptsWrites() {
+            return acceptsWrites;
+        }
+
+        @Override
+        public SlotRecord record() {
+            return record;
+        }
+
+        @Override
+        public boolean hasHiddenKeys() {
+            return hasHiddenKeys;
+        }
+
+        @Override
+        public boolean hasReachedMajoritySince(long nanos) {
+            return majorityContactNanos > nanos;
+        }
+
+        @Override
+        public void holdWrites(boolean wanted) {
+            isPaused = wanted;
+        }
+    }
+
+    @Test
+    void a_cut_counts_once_a_majority_has_answered_a_heartbeat_sent_after_it() {
+        assertThat(pause.hold(JOB, 0)).isEqualTo(new CutPause.State(7, QUIET));
+        assertThat(master.isPaused).isTrue();
+        pause.release(JOB, 10);
+        assertThat(master.isPaused).isFalse();
+
+        master.majorityContactNanos = 9;
+        assertThatThrownBy(() -> pause.confirm(JOB)).hasMessageStartingWith("TRYAGAIN");
+        master.majorityContactNanos = 11;
+        pause.confirm(JOB);
+        master.epoch = 8;
+        assertThatThrownBy(() -> pause.confirm(JOB)).hasMessageStartingWith("NOTMASTER");
+    }
+
+    @Test
+    void a_pause_that_ran_out_is_void_and_the_next_waits_nine_times_as_long() {
+        pause.hold(JOB, 0);
+        assertThatThrownBy(() -> pause.hold(JOB, 1)).hasMessageContaining("too recently");
+        pause.endIfVoid(CutPause.MAX_NANOS);
+
+        assertVoid(CutPause.MAX_NANOS);
+        assertThatThrownBy(() -> pause.hold(OTHER_JOB, 10 * CutPause.MAX_NANOS - 1))
+                .hasMessageContaining("too recently");
+        pause.hold(OTHER_JOB, 10 * CutPause.MAX_NANOS);
+    }
+
+    @Test
+    void a_failover_voids_the_pause() {
+        pause.hold(JOB, 0);
+        master.epoch = 0;
+
+        assertVoid(1);
+        assertThatThrownBy(() -> pause.check(100)).hasMessageStartingWith("NOTMASTER");
+    }
+
+    @Test
+    void a_migration_voids_the_pause_even_if_it_is_aborted() {
+        pause.hold(JOB, 0);
+        master.record = SlotRecord.parse(IMPORTING);
+        pause.endIfVoid(1);
+        master.record = QUIET;
+
+        assertVoid(2);
+    }
+
+    @Test
+    void a_pause_ends_with_its_own_connection_only() {
+        pause.hold(JOB, 0);
+        assertThatThrownBy(() -> pause.release(OTHER_JOB, 1)).hasMessageStartingWith("TRYAGAIN");
+        pause.disconnected(OTHER_JOB, 1);
+        assertThat(master.isPaused).isTrue();
+
+        pause.disconnected(JOB, 2);
+        assertThat(master.isPaused).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0 0 1 0 - - - -",
+                "0 3 0 0 " + OWNERS + " - - -",
+                "0 4 1 1 " + OWNERS + " - - -",
+                "0 3 1 0 " + OWNERS + " 5 - -",
+                IMPORTING
+            })
+    void a_master_whose_slots_are_changing_does_not_pause(String record) {
+        master.record = SlotRecord.parse(record);
+
+        assertThatThrownBy(() -> pause.hold(JOB, 0)).hasMessageStartingWith("TRYAGAIN");
+        assertThat(master.isPaused).isFalse();
+    }
+
+    @Test
+    void a_master_with_hidden_keys_or_closed_writes_does_not_pause() {
+        master.hasHiddenKeys = true;
+        assertThatThrownBy(() -> pause.hold(JOB, 0)).hasMessageContaining("cleanup");
+        master.acceptsWrites = false;
+        assertThatThrownBy(() -> pause.hold(JOB, 0)).hasMessageContaining("isolated");
+    }
+
+    private void assertVoid(long nowNanos) {
+        assertThatThrownBy(() -> pause.release(JOB, nowNanos)).hasMessageStartingWith("TRYAGAIN");
+        assertThatThrownBy(() -> pause.confirm(JOB)).hasMessageStartingWith("ERR");
+        assertThat(master.isPaused).isFalse();
+    }
+}

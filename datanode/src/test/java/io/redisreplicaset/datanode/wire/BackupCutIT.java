@@ -1,0 +1,78 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `REPLICASET CUT` on real data nodes, with a backup Job that is slow or has a stale master.
+final class BackupCutIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /// Larger than the socket buffers, so that an unread snapshot stalls.
+    private static final int VALUE_BYTES = 32 << 20;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void a_slow_job_loses_its_pause_but_not_its_snapshot() throws IOException {
+        try (ShardedSet set = ShardedSet.start(directory, 1, 1, "--repl-timeout", "1", "--rdbcompression", "no");
+                Wire control = job(set.master(0));
+                Wire snapshot = job(set.master(0));
+                Wire ordinary = job(set.master(0))) {
+            Member master = set.master(0);
+            assertThat(cut(control, "HOLD")).startsWith("-TRYAGAIN");
+            set.assign("0-16383");
+            ShardedSet.call(master, "SETRANGE large " + VALUE_BYTES + " x");
+            await().atMost(TIMEOUT).until(() -> cut(snapshot, "RESERVE").equals("OK"));
+            assertThat(snapshot.callText("SYNC")).startsWith("FULLRESYNC");
+            ordinary.send("SYNC");
+
+            assertThat(cut(control, "HOLD")).contains("0-16383:0:");
+            assertThat(ShardedSet.call(master, "SET waits 1")).isEqualTo("OK");
+            assertThat(cut(control, "RELEASE")).startsWith("-TRYAGAIN The pause of writes ran out");
+
+            await().atMost(TIMEOUT).until(() -> master.process().log().contains("timedout replica (full sync)"));
+            assertThat(snapshot.readBytes(VALUE_BYTES)).hasSize(VALUE_BYTES);
+        }
+    }
+
+    @Test
+    void a_master_confirms_a_cut_only_while_it_reaches_its_voters() throws IOException {
+        try (ShardedSet set = ShardedSet.start(directory, 1, 2);
+                Wire control = job(set.master(0))) {
+            set.assign("0-16383");
+            holdAndRelease(control);
+            await().atMost(TIMEOUT).until(() -> cut(control, "CONFIRM").equals("OK"));
+
+            set.replica(0).process().killAtOnce();
+            holdAndRelease(control);
+            assertThat(cut(control, "CONFIRM")).startsWith("-TRYAGAIN The master has not reached a majority");
+
+            set.master(0).fence(2, MemberSet.COORDINATOR);
+            assertThat(cut(control, "CONFIRM")).startsWith("-NOTMASTER");
+        }
+    }
+
+    private static void holdAndRelease(Wire job) {
+        await().atMost(TIMEOUT)
+                .until(() -> !cut(job, "HOLD").startsWith("-") && cut(job, "RELEASE").equals("OK"));
+    }
+
+    private static Wire job(Member node) {
+        Wire job = node.client();
+        assertThat(job.callText("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
+                .isEqualTo("OK");
+        return job;
+    }
+
+    private static String cut(Wire job, String subcommand) {
+        return job.callText("REPLICASET", "CUT", subcommand);
+    }
+}

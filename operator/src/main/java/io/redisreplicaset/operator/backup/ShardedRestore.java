@@ -1,0 +1,79 @@
+package io.redisreplicaset.operator.backup;
+
+import io.redisreplicaset.operator.api.BackupChoice;
+import io.redisreplicaset.operator.api.BootstrapSpec;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The progress of a sharded set's restore, which lasts until its first round.
+///
+/// Each shard restores its own file, which contains its slot record. The operator then finds the other shards and
+/// the layout in those records, as it does after losing the status, and never reads the store.
+///
+/// @param shards the replica sets of all existing shards
+/// @param started those whose master has reported its slot record
+public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, List<RedisReplicaSet> started) {
+    private Optional<BackupChoice> choice() {
+        return Optional.ofNullable(set.getSpec().bootstrap())
+                .filter(_ -> set.getStatus().term() == 0)
+                .map(BootstrapSpec::fromBackup);
+    }
+
+    /// Returns why no slots may be assigned, because the shards would have data of different times.
+    public Optional<String> conflict() {
+        if (choice().isEmpty() || started.stream().noneMatch(RestorePlan::isWanted)) {
+            return Optional.empty();
+        }
+        return started.stream()
+                .filter(shard -> !RestorePlan.isWanted(shard))
+                .findFirst()
+                .map(shard -> shard.getMetadata().getName() + " has the PVCs of an earlier set, while other shards"
+                        + " were restored. Delete the sharded set and all its PVCs, and create it again");
+    }
+
+    /// Returns the `Restored` condition, or empty if the stored one, or its absence, is final.
+    ///
+    /// @param beginsFirstRound whether every shard that may own slots has loaded its data
+    public Optional<SetCondition> condition(boolean beginsFirstRound, Instant now) {
+        return choice().map(choice -> {
+            String backup = Objects.toString(choice.name(), choice.path());
+            if (beginsFirstRound) {
+                return started.stream().anyMatch(RestorePlan::isWanted)
+                        ? condition(Reason.RESTORE_COMPLETED, "The set was restored from " + backup, now)
+                        : condition(Reason.RESTORE_SKIPPED, backup + " is not restored: the shards had data", now);
+            }
+            return conflict()
+                    .or(this::blockedShard)
+                    .map(why -> condition(Reason.RESTORE_BLOCKED, why, now))
+                    .orElseGet(() -> condition(Reason.RESTORE_STARTED, "The shards are loading " + backup, now));
+        });
+    }
+
+    private SetCondition condition(Reason reason, String message, Instant now) {
+        return new SetCondition(
+                ConditionType.RESTORED,
+                ConditionStatus.of(reason == Reason.RESTORE_COMPLETED),
+                reason.word(),
+                message,
+                now.truncatedTo(ChronoUnit.SECONDS),
+                set.getMetadata().getGeneration());
+    }
+
+    private Optional<String> blockedShard() {
+        return shards.stream()
+                .flatMap(shard -> shard.getStatus().conditions().stream()
+                        .filter(own -> own.type() == ConditionType.RESTORED)
+                        .filter(own -> own.reason().equals(Reason.RESTORE_BLOCKED.word()))
+                        .map(own -> shard.getMetadata().getName() + ": " + own.message()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,53 @@
+package io.redisreplicaset.operator.reconcile.sharded;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.ShardedBackups;
+import io.redisreplicaset.operator.reconcile.backup.BackupScheduleReconciler;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/// Applies one sharded set's backup schedule and retention. Confined to the reconcile thread.
+final class ShardedSetBackups {
+    /// The longest delay before a failed write is retried, or an overdue backup is reported.
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+    private final InstantSource clock;
+    private final BackupScheduleReconciler<RedisShardedSet> schedule;
+    private List<String> failures = List.of();
+
+    ShardedSetBackups(ShardedContext cluster) {
+        this.clock = cluster.env().steadyClock();
+        this.schedule = new BackupScheduleReconciler<>(cluster.env(), cluster.backups());
+    }
+
+    /// Returns the latest time for the next call.
+    Instant reconcile(RedisShardedSet set, boolean isValid) {
+        failures = List.of();
+        Duration wait = isValid && !set.getSpec().template().paused()
+                ? schedule.reconcile(set, MAX_WAIT, latest -> failures = latest)
+                : MAX_WAIT;
+        return clock.instant().plus(wait);
+    }
+
+    List<String> failures() {
+        return failures;
+    }
+
+    ShardingIntent intent(RedisShardedSet set, ShardingIntent wanted) {
+        return ShardedBackups.intent(wanted, schedule.backupsOf(set));
+    }
+
+    /// Returns the conditions with `BackedUp`, or without it if `spec.backup` is unset.
+    List<SetCondition> describe(RedisShardedSet set, List<SetCondition> conditions) {
+        return schedule.condition(set)
+                .map(backedUp -> backedUp.replacedIn(conditions))
+                .orElseGet(() -> conditions.stream()
+                        .filter(condition -> condition.type() != ConditionType.BACKED_UP)
+                        .toList());
+    }
+}

@@ -1,0 +1,128 @@
+package io.redisreplicaset.operator.backup;
+
+import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
+import static io.redisreplicaset.operator.backup.BackupFixtures.day;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupSpec;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.MigrationStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.desired.ShardSets;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class ShardedBackupsTest {
+    private static final String BOOTSTRAP = "bootstrap: {fromBackup: {store: {claimName: b}, path: a.manifest}}";
+
+    private final RedisShardedSet parent = SpecYaml.shardedSet(
+            "cache", "{shards: 2, template: {persistence: {enabled: true, size: 1Gi}}, " + BOOTSTRAP + "}");
+    private final List<RedisReplicaSet> shards = List.of(shard(0), shard(1));
+    private final RedisReplicaSetBackup backup = backup(1, BackupPhase.PENDING);
+
+    ShardedBackupsTest() {
+        backup.getMetadata().getLabels().clear();
+        backup.setSpec(new BackupSpec("cache", BackupFixtures.STORE));
+        backup.setStatus(BackupStatus.NEW);
+    }
+
+    private RedisReplicaSet shard(int index) {
+        RedisReplicaSet shard = ShardSets.set(parent, index);
+        shard.setStatus(BackupFixtures.status(shard.getMetadata().getName(), 2));
+        return shard;
+    }
+
+    private void start(MigrationStatus... migrations) {
+        Map<String, Object> status =
+                Map.of("term", 1, "slotState", "1 0,1 - - - 0 -", "migrations", List.of(migrations));
+        parent.setStatus(new JsonMapper().convertValue(status, RedisShardedSetStatus.class));
+    }
+
+    private BackupStatus step(BackupSubject set, List<RedisReplicaSet> members, int minute) {
+        Instant now = day(1).plus(Duration.ofMinutes(minute));
+        BackupStep step = new BackupMachine(backup, Optional.of(set), members, now).next(new JobOutcome.Absent());
+        backup.setStatus(((BackupStep.Write) step).status());
+        return backup.getStatus();
+    }
+
+    @Test
+    void a_backup_waits_for_all_members_and_for_migrations_and_retries_with_other_replicas() {
+        start(new MigrationStatus(0, 1, "5", "Copying", 1));
+        assertThat(step(parent, shards.subList(0, 1), 0).message()).contains("does not serve all slots");
+        assertThat(step(parent, shards, 0).message()).contains("migrations have not finished");
+
+        start();
+        assertThat(step(parent, shards, 0).shardNodes()).containsExactly("cache-s0-2", "cache-s1-2");
+        assertThat(BackupNames.path(backup, 1)).endsWith("-1.manifest");
+        assertThat(step(parent, List.of(shard(0), shard(2)), 0).message()).contains("a shard was added or removed");
+        assertThat(step(parent, shards, 1).shardNodes()).containsExactly("cache-s0-1", "cache-s1-1");
+    }
+
+    @Test
+    void a_single_shard_is_not_backed_up() {
+        assertThat(step(shards.getFirst(), List.of(), 0).message()).contains("wanted the sharded set cache");
+        assertThat(backup.getStatus().phase()).isEqualTo(BackupPhase.FAILED);
+    }
+
+    @Test
+    void resharding_is_suspended_only_while_a_backup_is_under_way() {
+        ShardingIntent allowed = ShardingIntent.even(2, ShardingIntent.Migrations.ALLOWED);
+        ShardingIntent cancelled = ShardingIntent.even(2, ShardingIntent.Migrations.CANCELLED);
+
+        assertThat(ShardedBackups.intent(allowed, List.of(backup)).migrations())
+                .isEqualTo(ShardingIntent.Migrations.SUSPENDED);
+        assertThat(ShardedBackups.intent(cancelled, List.of(backup))).isEqualTo(cancelled);
+        assertThat(ShardedBackups.intent(allowed, List.of(backup(1, BackupPhase.FAILED))))
+                .isEqualTo(allowed);
+    }
+
+    @Test
+    void only_shards_created_before_the_first_round_restore_a_file() {
+        assertThat(plan(shard(1)))
+                .isInstanceOfSatisfying(
+                        RestorePlan.From.class,
+                        from -> assertThat(from.source().shard()).contains(1));
+        start();
+        assertThat(plan(shard(1))).isEqualTo(new RestorePlan.Nothing());
+    }
+
+    @Test
+    void a_backup_is_restored_only_into_its_own_kind_of_set() {
+        String single = "{shard: {of: cache, index: 0}, " + BOOTSTRAP.replace(".manifest", ".rdb") + "}";
+
+        assertThat(plan(SpecYaml.set("cache", BOOTSTRAP))).asString().contains("into a RedisShardedSet");
+        assertThat(plan(SpecYaml.set("cache-s0", single))).asString().contains("spec.adopt");
+    }
+
+    @Test
+    void restored_shards_are_never_combined_with_retained_volumes() {
+        ShardedRestore restore = new ShardedRestore(parent, shards, shards);
+        assertThat(restore.conflict()).isEmpty();
+
+        shards.getLast().getMetadata().setAnnotations(Map.of(RedisReplicaSet.SET_ID, "earlier"));
+        assertThat(restore.conflict().orElseThrow()).startsWith("cache-s1 has the PVCs of an earlier set");
+        assertThat(restore.condition(false, day(1)).map(SetCondition::reason)).contains("RestoreBlocked");
+
+        shards.getFirst().getMetadata().setAnnotations(Map.of(RedisReplicaSet.SET_ID, "earlier"));
+        assertThat(restore.conflict()).isEmpty();
+        assertThat(restore.condition(true, day(1)).map(SetCondition::reason)).contains("RestoreSkipped");
+    }
+
+    private static RestorePlan plan(RedisReplicaSet set) {
+        return RestorePlan.of(set, set.getStatus(), _ -> Optional.empty());
+    }
+}
