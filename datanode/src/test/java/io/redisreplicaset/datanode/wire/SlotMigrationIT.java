@@ -304,6 +304,18 @@ final class SlotMigrationIT {
         assertThat(ok(0, "EXISTS {b}")).isEqualTo("0");
     }
 
+    @Test
+    void a_source_that_is_paused_ends_its_hold() {
+        Migration migration = advanceTo(Step.READY_UNCOMMITTED);
+
+        set.master(source).pause(60_000);
+
+        set.awaitReport(source, report -> "FAILED".equals(report.get("progress")));
+        assertThat(set.master(source).status("paused")).isEqualTo("1");
+        resume();
+        assertThat(set.awaitOutcome(migration)).isFalse();
+    }
+
     enum Step {
         COPYING,
         READY_UNCOMMITTED,
@@ -329,7 +341,6 @@ final class SlotMigrationIT {
     void after_a_fault_exactly_one_shard_has_the_slots_and_their_keys(Step step, Fault fault) {
         repeat(100, "RPUSH {a}# v");
         String before = digest(source);
-        set.awaitReplicas(target);
         Migration migration = advanceTo(step);
         boolean isDecided = !served(source).containsAll(SLOTS);
 
@@ -361,6 +372,7 @@ final class SlotMigrationIT {
 
     /// Stops a migration at `step`. On a starved CPU the source may instead give up its write hold.
     private Migration advanceTo(Step step) {
+        set.awaitReplicas(target);
         if (step == Step.COPYING) {
             return startStalled();
         }

@@ -57,6 +57,12 @@ public final class Propagation {
         observer = wanted;
     }
 
+    public void reportUnreplicatedWrite() {
+        if (observer != null) {
+            observer.onUnreplicatedWrite();
+        }
+    }
+
     /// Suppresses propagation to replicas or the AOF (true suppresses), for a script's `redis.set_repl`.
     public void suppress(boolean toReplicas, boolean toAof) {
         skipsReplicas = toReplicas;

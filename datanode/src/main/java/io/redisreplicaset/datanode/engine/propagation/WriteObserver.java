@@ -9,4 +9,7 @@ public interface WriteObserver {
     void onWrite(int database, Request command);
 
     void onWrite(int database, Rewrite command);
+
+    /// The data has changed in a way that no command describes.
+    void onUnreplicatedWrite();
 }

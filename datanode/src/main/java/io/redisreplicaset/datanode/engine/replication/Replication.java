@@ -389,6 +389,7 @@ public final class Replication
 
     @Override
     public void forceFullSync() {
+        writePath.propagation().reportUnreplicatedWrite();
         writePath.aofBuffer().file().dataIsReplaced();
         lineage.renew();
         roster.dropAll();

@@ -5,8 +5,9 @@ package io.redisreplicaset.datanode.engine.slots;
 /// During the snapshot scan, the backlog of changes may grow from 1/4 of its limit towards the limit as the scan
 /// advances. Afterwards it must shrink by one byte for every two that are sent.
 final class ChangeThrottle {
-    /// Waiting writes are let through at least this often.
-    static final long MAX_DELAY_NANOS = 25_000_000;
+    /// Waiting writes are let through at least this often. Each time, whole pipelines exceed the allowance, so a much
+    /// shorter interval would let them fill the buffer.
+    static final long MAX_DELAY_NANOS = 500_000_000;
 
     /// Writes do not wait for a migration that has sent nothing for this long.
     static final long STALLED_NANOS = 1_000_000_000;

@@ -63,17 +63,23 @@ final class KeyspaceSizes implements ShardData {
 
     @Override
     public long freeBytes() {
-        return memoryUse.maxBytes() - memoryUse.maxBytes() / RESERVE_DIVISOR - memoryUse.usedBytes() + evictableBytes();
+        return unusedBytes() + evictableBytes();
     }
 
-    private long evictableBytes() {
+    long unusedBytes() {
+        return memoryUse.maxBytes() - memoryUse.maxBytes() / RESERVE_DIVISOR - memoryUse.usedBytes();
+    }
+
+    /// Estimates what eviction can free. It never deletes hidden keys.
+    long evictableBytes() {
         EvictionPolicy policy = EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY));
         if (policy == EvictionPolicy.NOEVICTION || keyspace.size() == 0) {
             return 0;
         }
-        long keys = policy.isAllKeys()
-                ? keyspace.size()
-                : keyspace.databases().stream().mapToLong(Database::expiringSize).sum();
+        long keys = 0;
+        for (Database database : keyspace.databases()) {
+            keys += Math.min(database.visibleSize(), policy.isAllKeys() ? Long.MAX_VALUE : database.expiringSize());
+        }
         return keyspace.memory().usedBytes() / keyspace.size() * keys;
     }
 }

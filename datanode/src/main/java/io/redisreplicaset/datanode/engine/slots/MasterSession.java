@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the [SlotMaster] of one epoch, and executes its effects. Any input may append a record, so the state machine
-/// gets none while [ShardStream#mayAppend] is false.
+/// Runs the [SlotMaster] of one epoch, and executes its effects. The state machine gets no input that could append a
+/// record while [ShardStream#mayAppend] is false.
 final class MasterSession {
     /// Beyond this many uncommitted records the oldest are forgotten; [SlotMaster#committed] may skip records.
     private static final int MAX_UNCOMMITTED_RECORDS = 16;
@@ -131,13 +131,17 @@ final class MasterSession {
             noteFailures();
             inbox.handle(stream.acceptsBulkWrites(nowNanos));
             noteFailures();
-            if (outgoing != null) {
-                advance(outgoing, nowNanos);
-            }
             if (cleanup.hasWork() && stream.acceptsBulkWrites(nowNanos)) {
                 stream.onBulkWrite(nowNanos);
                 cleanup.runSlice();
             }
+        } else if (outgoing != null && !machine.held().isEmpty()) {
+            // Held requests must not miss the refusal or handoff that this master's other writes get.
+            MigrationFailure cause = MigrationFailure.of("the source was paused or isolated while writes were held");
+            apply(machine.fail(outgoing.migration(), cause));
+        }
+        if (outgoing != null) {
+            advance(outgoing, nowNanos);
         }
         noteCommits();
     }
@@ -157,7 +161,7 @@ final class MasterSession {
         export.send(nowNanos);
         log.onSent(export.sentBytes() - sentBefore);
         machine.copied(export.sentKeys(), export.sentBytes());
-        if (export.isCaughtUp()) {
+        if (export.isCaughtUp() && stream.mayAppend()) {
             apply(machine.caughtUp(export.migration(), nowNanos));
         }
         if (export.delaysWrites() != wasDelaying) {

@@ -134,6 +134,11 @@ final class SlotExport implements WriteObserver {
         }
     }
 
+    @Override
+    public void onUnreplicatedWrite() {
+        fail("a command failed halfway on the source");
+    }
+
     /// Returns whether to queue a write. If the target needs the write but cannot get it, the migration fails.
     private boolean admits(WriteFilter.Scope scope) {
         // A script that misses the handover only costs its client a -NOSCRIPT.

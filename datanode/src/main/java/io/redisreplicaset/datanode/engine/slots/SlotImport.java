@@ -27,6 +27,7 @@ final class SlotImport implements WriteObserver {
     private final boolean takesCode;
     private final KeyspaceSizes sizes;
     private final long initialFreeBytes;
+    private final long initialEvictableBytes;
     private final WriteFilter filter;
     private final Client client;
     private final StreamReader reader;
@@ -44,6 +45,7 @@ final class SlotImport implements WriteObserver {
         this.takesCode = takesCode;
         this.sizes = new KeyspaceSizes(parts);
         this.initialFreeBytes = Math.max(0, sizes.freeBytes());
+        this.initialEvictableBytes = sizes.evictableBytes();
         this.filter = new WriteFilter(parts.commands(), migration.slots());
         this.client = new Client(
                 0, new NullConnection("slot-import"), parts.env().clock().unixMillis());
@@ -68,8 +70,11 @@ final class SlotImport implements WriteObserver {
             return true;
         }
         checkMemory();
-        if (failure.isPresent() || parts.memoryLimits().use().isOverLimit()) {
-            return failure.isPresent();
+        if (failure.isPresent()) {
+            return true;
+        }
+        if (parts.memoryLimits().use().isOverLimit()) {
+            return false;
         }
         engine.beginUpstreamBurst();
         try {
@@ -81,16 +86,21 @@ final class SlotImport implements WriteObserver {
         return true;
     }
 
+    /// The imported keys cannot be evicted, so they must not raise the estimate of what can.
+    private long freeBytes() {
+        return sizes.unusedBytes() + Math.min(initialEvictableBytes, sizes.evictableBytes());
+    }
+
     private void checkMemory() {
-        if (!engine.evictIfNeeded() || sizes.freeBytes() < 0) {
+        if (!engine.evictIfNeeded() || freeBytes() < 0) {
             failForMemory();
         }
     }
 
     /// The source's estimate was too low, so the needed size is only a lower bound.
     private void failForMemory() {
-        long neededBytes = initialFreeBytes + Math.max(1, -sizes.freeBytes());
-        failure = Optional.of(MigrationFailure.tooLarge(neededBytes, initialFreeBytes));
+        long neededBytes = initialFreeBytes + Math.max(1, -freeBytes());
+        failure = failure.or(() -> Optional.of(MigrationFailure.tooLarge(neededBytes, initialFreeBytes)));
     }
 
     /// Fails the import unless an `END` from this connection proves that the copy is complete.
@@ -114,6 +124,11 @@ final class SlotImport implements WriteObserver {
     @Override
     public void onWrite(int database, Rewrite command) {
         onLocalWrite(filter.scopeOf(command));
+    }
+
+    @Override
+    public void onUnreplicatedWrite() {
+        fail("a command failed halfway on the target");
     }
 
     private void onLocalWrite(WriteFilter.Scope scope) {
