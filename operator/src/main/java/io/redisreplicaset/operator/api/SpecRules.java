@@ -26,7 +26,10 @@ public final class SpecRules {
         boolean hasStarted = set.getStatus().epoch() > 0;
         List<Problem> all = new ArrayList<>(hasStarted ? existingNameProblems(name) : nameProblems(name));
         all.addAll(problems(set.getSpec(), old));
-        if (old != null && old.shard() == null && set.getSpec().shard() != null && !belongsToShardedSet(set)) {
+        ShardSpec shard = set.getSpec().shard();
+        boolean isEdited = shard != null && old != null && old.shard() == null;
+        boolean isRenamedCopy = shard != null && !hasStarted && !(shard.of() + "-s" + shard.index()).equals(name);
+        if ((isEdited || isRenamedCopy) && !belongsToShardedSet(set)) {
             all.add(new Problem("spec.shard", "nothing (name this set in spec.adopt of a RedisShardedSet)", "a shard"));
         }
         return List.copyOf(all);

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.desired;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -9,6 +11,7 @@ import io.redisreplicaset.operator.api.ShardSpec;
 import io.redisreplicaset.operator.api.ShardedSetRules;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Decides whether a missing shard may be created or adopted. A shard deletes the keys of slots that it does not
 /// own, so it must never start on the data of an unrelated replica set.
@@ -48,6 +51,23 @@ public record ShardCreation(RedisShardedSet parent, int index) {
                 .findFirst()
                 .map(pvc -> "PVC " + pvc.getName() + " holds the data of an unsharded set " + name
                         + ". Delete that set's PVCs, or give this set another name");
+    }
+
+    /// Returns an obstacle if an earlier sharded set of this name had another first shard. A new one would take
+    /// over its slots without their keys.
+    ///
+    /// @param labelled the replica sets and PVCs that have the sharded set's label
+    public Optional<String> earlierFirstShard(List<? extends HasMetadata> labelled) {
+        List<String> names = IntStream.range(0, Bounds.MAX_SHARDS)
+                .mapToObj(each -> ShardSets.name(parent, each))
+                .toList();
+        return labelled.stream()
+                .map(HasMetadata::getMetadata)
+                .map(object -> object.getLabels().getOrDefault(Labels.SET, object.getName()))
+                .filter(set -> !names.contains(set))
+                .findFirst()
+                .map(set -> set + " was a shard of an earlier set of this name. Create this set with the same"
+                        + " spec.adopt as that one, or delete " + set + " and its PVCs");
     }
 
     private Optional<String> adoptionObstacle(RedisReplicaSet present, String subject) {

@@ -41,7 +41,7 @@ public final class ShardRollout {
                 writes.put(index, ShardSets.suspended(parent, index, spec, hibernated));
             }
         });
-        if (!writes.isEmpty() || template.paused() || isMigrating) {
+        if (!writes.isEmpty() || template.paused() || template.hibernated() || isMigrating) {
             return writes;
         }
         List<Integer> outdated = outdated(parent, shards);

@@ -129,6 +129,31 @@ final class ShardSetsTest {
                 .isEqualTo(NodeSecret.reference(SpecYaml.set("cache", "{}")));
     }
 
+    @Test
+    void a_set_that_is_created_again_must_name_the_same_first_shard() {
+        RedisShardedSet earlier =
+                SpecYaml.shardedSet("orders", "{shards: 2, adopt: cache, template: {" + VOLUMES + "}}");
+        RedisReplicaSet cache = shard(earlier, 0, Phase.RUNNING);
+
+        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(List.of(cache))).isPresent();
+        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(pvcs(cache))).isPresent();
+        assertThat(new ShardCreation(earlier, 0).earlierFirstShard(pvcs(cache))).isEmpty();
+    }
+
+    @Test
+    void a_renamed_copy_of_a_shard_is_refused() {
+        assertThat(SpecRules.problems(SpecYaml.set("copy", "shard: {of: orders, index: 1}"), null))
+                .extracting(Problem::field)
+                .containsExactly("spec.shard");
+    }
+
+    @Test
+    void hibernated_shards_get_no_template_because_none_could_test_it() {
+        shards.replaceAll((index, _) -> shard(parent("hibernated: true"), index, Phase.HIBERNATED));
+
+        assertThat(ShardRollout.next(parent("hibernated: true, image: new"), shards, false)).isEmpty();
+    }
+
     private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {
         return List.of(NodeVolumes.pvc(set, 0).orElseThrow());
     }

@@ -14,6 +14,8 @@ import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
 import io.redisreplicaset.operator.tls.ManagedCas;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -26,14 +28,24 @@ import org.jspecify.annotations.Nullable;
 public final class SharedSecrets {
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    /// How long a new password waits for the slowest shard. The others retire the old password after their grace
+    /// period, so waiting forever would lock applications out of all of them.
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
     private final NamedSecrets secrets;
     private final InstantSource wallClock;
     private Optional<String> linkPassword = Optional.empty();
+    private String passwordVersion = "";
+    private Instant overdueAt = Instant.MAX;
 
     /// What a connection Secret tells applications to connect with.
     ///
     /// @param authorities the trusted CAs as PEM; empty without TLS
     private record Access(String password, Optional<String> authorities) {
+        boolean has(String other) {
+            return password.equals(other);
+        }
+
         static Optional<Access> in(@Nullable Secret connection) {
             return Optional.ofNullable(connection)
                     .map(TlsSecret::files)
@@ -49,7 +61,8 @@ public final class SharedSecrets {
         /// Some shard does not accept the desired password or CAs yet.
         ///
         /// @param passwordVersion the resourceVersion of the password's Secret
-        record Pending(String passwordVersion) implements Publication {}
+        /// @param isOverdue whether the wait is too long for frequent polling to be useful
+        record Pending(String passwordVersion, boolean isOverdue) implements Publication {}
     }
 
     public SharedSecrets(NamedSecrets secrets, InstantSource wallClock) {
@@ -104,7 +117,7 @@ public final class SharedSecrets {
     }
 
     /// Updates the connection Secret once those of all shards agree. A shard publishes only what its data nodes
-    /// accept, so applications never get a password that some shard refuses.
+    /// accept, so applications get no password that a healthy shard refuses.
     ///
     /// @param shards the names of the shards' replica sets; not empty
     public Publication publish(RedisShardedSet set, List<String> shards) {
@@ -115,20 +128,33 @@ public final class SharedSecrets {
                     "Secret " + reference.name() + " is missing: create it with the key " + reference.key());
         }
         String password = password(desired, reference.key());
-        Publication pending = new Publication.Pending(desired.getMetadata().getResourceVersion());
-        Optional<Access> first = accessTo(set, shards.getFirst());
-        if (first.isEmpty() || !first.get().password().equals(password)) {
-            return pending;
+        String version = desired.getMetadata().getResourceVersion();
+        if (!version.equals(passwordVersion)) {
+            passwordVersion = version;
+            overdueAt = wallClock.instant().plus(MAX_WAIT);
         }
-        Secret wanted = ConnectionSecret.of(set, password, first.get().authorities());
         Secret present = connection(set);
-        if (present == null || !wanted.getData().equals(present.getData())) {
-            if (!shards.stream().skip(1).allMatch(shard -> accessTo(set, shard).equals(first))) {
-                return pending;
+        Optional<Access> first = accessTo(set, shards.getFirst()).filter(access -> access.has(password));
+        if (first.isPresent()) {
+            Secret wanted = ConnectionSecret.of(set, password, first.get().authorities());
+            if (present != null && wanted.getData().equals(present.getData())) {
+                return new Publication.Current();
             }
-            secrets.write(set, wanted, present);
+            if (shards.stream().skip(1).allMatch(shard -> accessTo(set, shard).equals(first))) {
+                secrets.write(set, wanted, present);
+                return new Publication.Current();
+            }
         }
-        return new Publication.Current();
+        boolean isOverdue = present != null && wallClock.instant().isAfter(overdueAt);
+        Optional<Access> outdated = Access.in(present).filter(access -> !access.has(password));
+        if (isOverdue && outdated.isPresent() && isAcceptedByAny(set, shards, password)) {
+            secrets.write(set, ConnectionSecret.of(set, password, outdated.get().authorities()), present);
+        }
+        return new Publication.Pending(version, isOverdue);
+    }
+
+    private boolean isAcceptedByAny(RedisShardedSet set, List<String> shards, String password) {
+        return shards.stream().flatMap(shard -> accessTo(set, shard).stream()).anyMatch(access -> access.has(password));
     }
 
     private Optional<Access> accessTo(RedisShardedSet set, String shard) {

@@ -128,7 +128,7 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
 
     @Override
     public void updateShard(int index, RedisReplicaSet desired) {
-        // Pausing must always work, and copies nothing else from the template.
+        // Pausing must always work, and a paused shard acts on no other field.
         if (!desired.getSpec().paused()) {
             requireValidSpec();
         }

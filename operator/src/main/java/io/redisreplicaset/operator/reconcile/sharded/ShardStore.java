@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
@@ -48,7 +49,11 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
     }
 
     /// Takes over the shards that a cluster restore or `kubectl delete --cascade=orphan` left without an owner.
+    /// A new set first checks its first shard, because `spec.adopt` cannot be corrected once it has any.
     void adoptOrphans(RedisShardedSet parent) {
+        if (of(parent).isEmpty()) {
+            checkCreation(parent, 0);
+        }
         named(parent).forEach((index, shard) -> {
             if (Ownership.isOrphan(parent, shard) && new ShardCreation(parent, index).obstacle(shard).isEmpty()) {
                 create(parent, index);
@@ -65,19 +70,26 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
         Optional<RedisReplicaSet> present =
                 Optional.ofNullable(resource(parent, index).get());
         ShardCreation creation = new ShardCreation(parent, index);
-        Optional<String> obstacle =
-                present.isPresent() ? creation.obstacle(present.get()) : creation.obstacle(pvcs(parent, index));
+        Map<String, String> ofShard = Labels.selector(ShardSets.name(parent, index));
+        Map<String, String> ofAll = Map.of(Labels.SHARDED_SET, parent.getMetadata().getName());
+        Optional<String> obstacle = present.isPresent()
+                ? creation.obstacle(present.get())
+                : creation.obstacle(list(parent, PersistentVolumeClaim.class, ofShard));
+        if (index == 0) {
+            obstacle = obstacle.or(() -> creation.earlierFirstShard(list(parent, RedisReplicaSet.class, ofAll)))
+                    .or(() -> creation.earlierFirstShard(list(parent, PersistentVolumeClaim.class, ofAll)));
+        }
         if (obstacle.isPresent()) {
             throw new IllegalStateException(obstacle.get());
         }
         return present;
     }
 
-    private List<PersistentVolumeClaim> pvcs(RedisShardedSet parent, int index) {
+    private <T extends HasMetadata> List<T> list(RedisShardedSet parent, Class<T> kind, Map<String, String> labels) {
         return env.client()
-                .persistentVolumeClaims()
+                .resources(kind)
                 .inNamespace(parent.getMetadata().getNamespace())
-                .withLabels(Labels.selector(ShardSets.name(parent, index)))
+                .withLabels(labels)
                 .list()
                 .getItems();
     }

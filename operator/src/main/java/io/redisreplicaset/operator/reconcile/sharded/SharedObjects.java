@@ -92,13 +92,18 @@ final class SharedObjects {
         }
         Runnable link = () -> secrets.refreshLinkPassword(set);
         return isValid
-                ? List.of(link, () -> applyService(set), () -> secrets.refresh(set), () -> publish(set, shards))
+                ? List.of(
+                        link,
+                        () -> cluster.shards().adoptOrphans(set),
+                        () -> applyService(set),
+                        () -> secrets.refresh(set),
+                        () -> publish(set, shards))
                 : List.of(link);
     }
 
     /// Stops at the first failure, so that a set whose name is taken creates nothing.
     private void prepareFirstShard(RedisShardedSet set) {
-        cluster.shards().checkCreation(set, 0);
+        cluster.shards().adoptOrphans(set);
         applyService(set);
         secrets.refreshLinkPassword(set);
         secrets.refresh(set);
@@ -121,8 +126,9 @@ final class SharedObjects {
         }
         List<String> names =
                 shards.keySet().stream().map(index -> ShardSets.name(set, index)).toList();
-        if (secrets.publish(set, names) instanceof SharedSecrets.Publication.Pending(String version)) {
-            isPending = true;
+        if (secrets.publish(set, names) instanceof SharedSecrets.Publication.Pending pending) {
+            isPending = !pending.isOverdue();
+            String version = pending.passwordVersion();
             shards.values().forEach(shard -> cluster.shards().annotate(shard, PASSWORD_VERSION, version));
         }
     }

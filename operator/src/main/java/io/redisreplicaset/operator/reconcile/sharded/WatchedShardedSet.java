@@ -43,7 +43,6 @@ final class WatchedShardedSet implements AutoCloseable {
     Instant reconcile(RedisShardedSet cached) {
         RedisShardedSet set = runtime.refresh(cached);
         List<Problem> problems = ShardedSetRules.problems(set, null);
-        cluster.shards().adoptOrphans(set);
         Instant next = shared.reconcile(set, problems.isEmpty());
         next = Collections.min(List.of(next, backups.reconcile(set, problems.isEmpty())));
         boolean hasShards = !cluster.shards().of(set).isEmpty();

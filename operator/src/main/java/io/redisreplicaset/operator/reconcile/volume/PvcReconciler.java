@@ -270,14 +270,19 @@ public final class PvcReconciler {
 
     /// Returns the merge patch for a PVC; empty if nothing differs. Sizes are handled by [VolumePlan].
     static Map<String, Object> difference(PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
-        Map<String, Object> patch = new LinkedHashMap<>();
+        Map<String, Object> metadata = new LinkedHashMap<>();
         List<OwnerReference> owners = wanted.getMetadata().getOwnerReferences();
         boolean sameOwners =
                 Objects.equals(uids(owners), uids(actual.getMetadata().getOwnerReferences()));
         if (!sameOwners) {
-            patch.put("metadata", Map.of("ownerReferences", owners));
+            metadata.put("ownerReferences", owners);
         }
-        return patch;
+        // The PVCs of an adopted set predate its sharded set.
+        String shardedSet = wanted.getMetadata().getLabels().get(Labels.SHARDED_SET);
+        if (shardedSet != null && !shardedSet.equals(actual.getMetadata().getLabels().get(Labels.SHARDED_SET))) {
+            metadata.put("labels", Map.of(Labels.SHARDED_SET, shardedSet));
+        }
+        return metadata.isEmpty() ? Map.of() : Map.of("metadata", metadata);
     }
 
     private static List<String> uids(List<OwnerReference> owners) {

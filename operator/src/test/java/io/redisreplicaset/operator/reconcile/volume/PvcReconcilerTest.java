@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PvcReconcilerTest {
@@ -18,6 +20,14 @@ final class PvcReconcilerTest {
     void a_pvc_with_reclaim_policy_delete_gets_an_owner_reference() {
         assertThat(PvcReconciler.difference(pvcWith("size: 1Gi, reclaimPolicy: Delete"), pvcWith("size: 1Gi")))
                 .containsOnlyKeys("metadata");
+    }
+
+    @Test
+    void the_pvc_of_an_adopted_set_gets_the_label_of_its_sharded_set() {
+        var shard = SpecYaml.set("cache", "{persistence: {enabled: true, size: 1Gi}, shard: {of: orders, index: 0}}");
+
+        assertThat(PvcReconciler.difference(NodeVolumes.pvc(shard, 0).orElseThrow(), pvcWith("size: 1Gi")))
+                .containsEntry("metadata", Map.of("labels", Map.of(Labels.SHARDED_SET, "orders")));
     }
 
     private static PersistentVolumeClaim pvcWith(String persistence) {
