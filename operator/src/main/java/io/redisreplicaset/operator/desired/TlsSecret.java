@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -53,7 +54,8 @@ public final class TlsSecret {
         String namespace = "." + set.getMetadata().getNamespace();
         Stream<String> optional = NodeServices.optional(set).stream()
                 .map(service -> service.getMetadata().getName());
-        Stream<String> entry = Stream.ofNullable(set.getSpec().shard()).map(shard -> Names.entryService(shard.of()));
+        Stream<String> entry =
+                Optional.ofNullable(set.getSpec().shard()).map(shard -> Names.entryService(shard.of())).stream();
         Stream<String> own = Stream.concat(
                         Stream.of(
                                 Names.masterService(name),
