@@ -22,6 +22,7 @@
 /// | [BackupPolicy], [BackupStore], [S3Spec] | `spec.backup`; the backup destination; its S3 settings |
 /// | [BootstrapSpec], [BackupChoice], `BackupRules` | `spec.bootstrap`; the backup to restore; backup validation |
 /// | [RedisReplicaSetBackup], [BackupSpec] | the custom resource for one backup; its spec |
+/// | [BackupSubject] | a set of either kind, as backups see it |
 /// | [BackupStatus], [BackupPhase], [BackupCondition] | a backup's status |
 /// | [TlsSpec], [ClientAuth] | `spec.tls`; whether clients need a certificate |
 /// | [TlsStatus], [TlsMode] | `status.tls`; a node's stage in the migration from plaintext to TLS |

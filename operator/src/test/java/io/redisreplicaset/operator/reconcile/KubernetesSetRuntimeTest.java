@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.reconcile.backup.Backups;
 import io.redisreplicaset.operator.reconcile.informer.KubernetesNodeEventSource;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -81,7 +82,7 @@ final class KubernetesSetRuntimeTest {
                 null,
                 _ -> true,
                 hosts,
-                null,
+                new Backups(null, "operator"),
                 events,
                 metrics,
                 CLOCK,
