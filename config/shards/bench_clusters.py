@@ -71,7 +71,12 @@ class OurCluster(LocalShards):
 
 @contextmanager
 def ours(shards: int, members: int, durability: str = "Async") -> Iterator[Cluster]:
-    template = {"replicas": members, "durability": durability, "config": {"save": ""}}
+    template = {
+        "replicas": members,
+        "durability": durability,
+        "terminationGracePeriodSeconds": 1,
+        "config": {"save": ""},
+    }
     cluster = OurCluster(fresh_directory("bench"), shards, template)
     with cluster.running():
         yield cluster
