@@ -1928,14 +1928,14 @@ spec:
                 description: "A Redis, a Valkey or another set to replicate from. This set is read-only until the annotation redisreplicaset.io/cutover. Existing data is replaced only after approval."
                 properties:
                   host:
-                    description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
+                    description: "Name or address of the source's master, without a port; for a sharded set, of any node of the Redis Cluster. The data nodes connect to it, the operator only for a sharded set."
                     maxLength: 253
                     minLength: 1
                     pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
                     type: string
                   port:
                     default: 6379
-                    description: Port of the source's master.
+                    description: Port of that server.
                     format: int32
                     maximum: 65535
                     minimum: 1

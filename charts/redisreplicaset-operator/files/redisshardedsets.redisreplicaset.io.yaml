@@ -294,6 +294,71 @@ spec:
                 maximum: 64
                 minimum: 1
                 type: integer
+              source:
+                description: "A node of a Redis Cluster to import into a new set. One shard follows each of its masters. After the cut-over the set serves clients, and is resharded."
+                properties:
+                  host:
+                    description: "Name or address of the source's master, without a port; for a sharded set, of any node of the Redis Cluster. The data nodes connect to it, the operator only for a sharded set."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                    type: string
+                  port:
+                    default: 6379
+                    description: Port of that server.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  secretRef:
+                    description: "A Secret of the same namespace that holds the password. Default: no login."
+                    properties:
+                      key:
+                        default: password
+                        description: Key of the Secret whose value is the password.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  tls:
+                    description: "TLS to the source; {} is enough for a certificate of a public CA."
+                    properties:
+                      caSecretName:
+                        description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs in the JVM's trust store."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      secretName:
+                        description: "A Secret with tls.crt and tls.key, for a source that asks clients for a certificate."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      serverName:
+                        description: "The name that the source's certificate must have. Default: host."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                        type: string
+                    type: object
+                  username:
+                    description: "The ACL user to log in as. Default: the user `default`."
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - host
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .username
+                  message: "needs secretRef, the Secret of its password"
+                  rule: '!has(self.username) || has(self.secretRef)'
               template:
                 default:
                   durability: Async
@@ -2185,14 +2250,14 @@ spec:
                     description: "A Redis, a Valkey or another set to replicate from. This set is read-only until the annotation redisreplicaset.io/cutover. Existing data is replaced only after approval."
                     properties:
                       host:
-                        description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
+                        description: "Name or address of the source's master, without a port; for a sharded set, of any node of the Redis Cluster. The data nodes connect to it, the operator only for a sharded set."
                         maxLength: 253
                         minLength: 1
                         pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
                         type: string
                       port:
                         default: 6379
-                        description: Port of the source's master.
+                        description: Port of that server.
                         format: int32
                         maximum: 65535
                         minimum: 1
@@ -2854,7 +2919,7 @@ spec:
                   message: wanted no value (the operator sets it for each shard)
                   rule: '!self.?shard.hasValue()'
                 - fieldPath: .source
-                  message: wanted no value (every shard would replicate the same keys)
+                  message: wanted no value (spec.source imports a whole Redis Cluster)
                   rule: '!self.?source.hasValue()'
                 - fieldPath: .backup
                   message: wanted no value (spec.backup backs up all shards together)
@@ -3082,6 +3147,69 @@ spec:
                 description: Number of hash slots that must still migrate.
                 format: int32
                 type: integer
+              source:
+                description: The import from spec.source.
+                properties:
+                  cutover:
+                    description: "The value of the cutover annotation, once the cut-over has begun."
+                    maxLength: 64
+                    type: string
+                  dataName:
+                    description: "ID of the shards' current data, for the annotations replace-data and cutover=force:."
+                    maxLength: 40
+                    type: string
+                  lagSeconds:
+                    description: "The largest replication lag of a shard in seconds, rounded down to coarse steps."
+                    format: int64
+                    type: integer
+                  masters:
+                    description: "The source's master that each shard follows, by shard index."
+                    items:
+                      properties:
+                        host:
+                          description: The address that it announces.
+                          maxLength: 253
+                          type: string
+                        id:
+                          description: Its node ID in the source.
+                          maxLength: 40
+                          type: string
+                        port:
+                          description: The port that it announces.
+                          format: int32
+                          type: integer
+                        slots:
+                          description: "Its hash slots, which must not change during the import."
+                          maxLength: 65536
+                          type: string
+                      required:
+                      - host
+                      - id
+                      - port
+                      - slots
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  state:
+                    description: State of the import. The condition SourceLinked has details.
+                    enum:
+                    - Connecting
+                    - Copying
+                    - CutOver
+                    - CuttingOver
+                    - Detached
+                    - Diverged
+                    - Failing
+                    - Following
+                    - HoldsData
+                    - Yielded
+                    type: string
+                  unsavedNodes:
+                    description: How many closed nodes of the source would accept writes again after a restart.
+                    format: int32
+                    type: integer
+                type: object
               term:
                 description: The highest term reserved so far. Each round of slot assignment uses a new term.
                 format: int64
@@ -3096,6 +3224,9 @@ spec:
         - fieldPath: .spec.adopt
           message: "differs from metadata.name, because each of the two has a Service of its name"
           rule: '!has(self.spec.adopt) || self.spec.adopt != self.metadata.name'
+        - fieldPath: .spec.source
+          message: only an empty set imports a cluster
+          rule: '!has(self.spec.source) || !(has(self.spec.adopt) || has(self.spec.bootstrap))'
         - fieldPath: .spec.adopt
           message: "names the first shard, and cannot be changed once that exists"
           rule: "oldSelf.?status.?shardCount.orValue(0) == 0 || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt : !has(oldSelf.spec.adopt))"

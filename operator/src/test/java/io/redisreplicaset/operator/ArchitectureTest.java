@@ -34,6 +34,7 @@ final class ArchitectureTest {
             Map.entry("profile", Set.of("api", "topology")),
             Map.entry("placement", Set.of("api", "topology")),
             Map.entry("source", Set.of("api", "topology")),
+            Map.entry("clusterimport", Set.of("api", "topology", "source", "sharding")),
             Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("backup", Set.of("api", "desired", "sharding")),
             Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "sharding", "tls", "topology")),
@@ -47,7 +48,19 @@ final class ArchitectureTest {
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
                     "shardcoordinator",
-                    Set.of("api", "topology", "failure", "node", "desired", "resource", "sharding", "backup", "coordinator")),
+                    Set.of(
+                            "api",
+                            "topology",
+                            "failure",
+                            "node",
+                            "desired",
+                            "resource",
+                            "sharding",
+                            "source",
+                            "tls",
+                            "backup",
+                            "clusterimport",
+                            "coordinator")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -131,6 +144,7 @@ final class ArchitectureTest {
         "resource",
         "desired",
         "profile",
+        "clusterimport",
         "source",
         "tls",
         "text",

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".spec.adopt",
         message = "differs from metadata.name, because each of the two has a Service of its name")
 @ValidationRule(
+        value = "!has(self.spec.source) || !(has(self.spec.adopt) || has(self.spec.bootstrap))",
+        fieldPath = ".spec.source",
+        message = "only an empty set imports a cluster")
+@ValidationRule(
         value = "oldSelf.?status.?shardCount.orValue(0) == 0"
                 + " || (has(self.spec.adopt) ? has(oldSelf.spec.adopt) && self.spec.adopt == oldSelf.spec.adopt"
                 + " : !has(oldSelf.spec.adopt))",

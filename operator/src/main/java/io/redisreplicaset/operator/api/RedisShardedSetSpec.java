@@ -43,10 +43,15 @@ public record RedisShardedSetSpec(
         @JsonPropertyDescription("Initial data of a new set. It starts with the shards of the backup, and is then"
                 + " resharded. Ignored once the set has started, and may then be removed.")
         @Nullable
-        BootstrapSpec bootstrap) {
+        BootstrapSpec bootstrap,
 
-    /// A spec without backups.
+        @JsonPropertyDescription("A node of a Redis Cluster to import into a new set. One shard follows each of its"
+                + " masters. After the cut-over the set serves clients, and is resharded.")
+        @Nullable
+        SourceSpec source) {
+
+    /// A spec without backups or a source.
     public RedisShardedSetSpec(int shards, RedisReplicaSetSpec template, @Nullable String adopt) {
-        this(shards, template, adopt, null, null);
+        this(shards, template, adopt, null, null, null);
     }
 }

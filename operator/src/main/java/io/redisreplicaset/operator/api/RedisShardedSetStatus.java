@@ -59,6 +59,9 @@ public record RedisShardedSetStatus(
         @JsonPropertyDescription("The slot migrations in progress.") @Size(max = Bounds.MAX_SHARDS)
         List<MigrationStatus> migrations,
 
+        @JsonPropertyDescription("The import from spec.source.") @Nullable
+        ClusterSourceStatus source,
+
         @JsonPropertyDescription("The conditions of the set.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
         List<SetCondition> conditions) {
 
@@ -67,7 +70,7 @@ public record RedisShardedSetStatus(
 
     /// The status of a sharded set that has not been reconciled yet.
     public static final RedisShardedSetStatus EMPTY =
-            new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, "", 0, 0, List.of(), List.of(), List.of());
+            new RedisShardedSetStatus(0, null, "", 0, 0, null, 0, "", 0, 0, List.of(), List.of(), null, List.of());
 
     public RedisShardedSetStatus {
         phaseReason = Absent.orEmpty(phaseReason, RedisReplicaSetStatus.MAX_PHASE_REASON_CHARS);
@@ -94,6 +97,7 @@ public record RedisShardedSetStatus(
                 slotsToMove,
                 shards,
                 migrations,
+                source,
                 latest);
     }
 }

@@ -39,6 +39,7 @@ public final class ShardedSetRules {
                 && (!SetName.isValid(adopt) || adopt.replaceFirst("-s[0-9]+$", "").equals(name))) {
             problems.add(new Problem("spec.adopt", "a name other than those of this set and its shards", adopt));
         }
+        problems.addAll(SpecRules.sourceProblems(spec));
         JsonNode template = JSON.valueToTree(spec.template());
         TemplateRestriction.ALL.forEach(rule -> rule.problem(template).ifPresent(problems::add));
         SpecRules.problems(spec.template(), old == null ? null : old.template())

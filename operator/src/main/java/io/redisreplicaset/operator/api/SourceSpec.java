@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `spec.source`: an external Redis, Valkey or other set to replicate from, for a migration.
@@ -19,14 +20,14 @@ import org.jspecify.annotations.Nullable;
         message = "needs secretRef, the Secret of its password")
 public record SourceSpec(
         @JsonPropertyDescription(
-                "Name or address of the source's master, without a port. The nodes connect to it, the operator"
-                        + " does not.")
+                "Name or address of the source's master, without a port; for a sharded set, of any node of the Redis"
+                        + " Cluster. The data nodes connect to it, the operator only for a sharded set.")
         @Required
         @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
         @Pattern(SourceSpec.HOST_REGEX)
         String host,
 
-        @JsonPropertyDescription("Port of the source's master.") @Default("6379") @Min(1) @Max(SourceSpec.MAX_PORT)
+        @JsonPropertyDescription("Port of that server.") @Default("6379") @Min(1) @Max(SourceSpec.MAX_PORT)
         Integer port,
 
         @JsonPropertyDescription("The ACL user to log in as. Default: the user `default`.")
@@ -48,6 +49,14 @@ public record SourceSpec(
     /// Applies the schema's default port, for specs that did not pass through an API server.
     public SourceSpec {
         port = port == null ? USUAL_PORT : port;
+    }
+
+    /// These settings for one master of a Redis Cluster. Its certificate must have the same name as this node's.
+    public SourceSpec at(ClusterSourceStatus.Master master) {
+        Tls named = tls == null
+                ? null
+                : new Tls(tls.caSecretName, tls.secretName, Objects.requireNonNullElse(tls.serverName, host));
+        return new SourceSpec(master.host(), master.port(), username, secretRef, named);
     }
 
     public String address() {

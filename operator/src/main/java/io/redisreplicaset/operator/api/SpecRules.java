@@ -85,6 +85,15 @@ public final class SpecRules {
         return List.of();
     }
 
+    static List<Problem> sourceProblems(RedisShardedSetSpec spec) {
+        SpecRules rules = new SpecRules();
+        new SourceRules(rules).check(spec.source());
+        if (spec.source() != null && (spec.adopt() != null || spec.bootstrap() != null)) {
+            rules.problem("spec.source", "no value (only an empty set imports a cluster)", spec.source().host());
+        }
+        return List.copyOf(rules.problems);
+    }
+
     /// Validates the name of an existing set. Unlike [#nameProblems] it accepts the suffix `-sentinel`, which an
     /// earlier release allowed.
     static List<Problem> existingNameProblems(@Nullable String name) {

@@ -16,7 +16,7 @@ record TemplateRestriction(String path, @Nullable String allowed, String reason)
 
     static final List<TemplateRestriction> ALL = List.of(
             absent("shard", "the operator sets it for each shard"),
-            absent("source", "every shard would replicate the same keys"),
+            absent("source", "spec.source imports a whole Redis Cluster"),
             absent("backup", "spec.backup backs up all shards together"),
             absent("bootstrap", "spec.bootstrap restores all shards together"),
             absent("persistence.fromVolumeSnapshot", "every shard would restore the same keys"),

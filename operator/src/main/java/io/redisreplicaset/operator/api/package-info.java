@@ -63,6 +63,7 @@
 /// | `AuthRules` | validation of `spec.auth` |
 /// | [RedisShardedSet], [RedisShardedSetSpec], [ShardSpec] | the resource for cluster mode; its spec; `spec.shard` |
 /// | [RedisShardedSetStatus], [ShardStatus], [MigrationStatus] | its status; one shard; one slot migration |
+/// | [ClusterSourceStatus] | its import from a Redis Cluster |
 /// | [ShardedSetRules], `TemplateRestriction` | its validation; the fields that its template may not use |
 @NullMarked
 package io.redisreplicaset.operator.api;

@@ -82,11 +82,12 @@ public final class SourceSync {
         }
         SourceReport report = master.get().source();
         boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
+        SourcePlanner planner = new SourcePlanner(desired, report, holdsData);
         // Send nothing to a master that is busy with a long client command, because it would reject the request.
         // Another reconcile follows when it is free again.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
-                : execute(new SourcePlanner(desired, report, holdsData).next(), view);
+                : execute(master.get().shard().isPresent() ? planner.nextForShard() : planner.next(), view);
         Optional<SourceStatusReport> statusReport = SourceStatusReport.of(
                 desired, report, holdsData, refused.map(Refused::why).orElse(""));
         statusReport.ifPresent(present -> emitIfChanged(present, before));
@@ -138,18 +139,27 @@ public final class SourceSync {
         Address address =
                 view.observed().node(node).flatMap(ObservedNode::address).orElseThrow();
         Instant retryAt = clock.instant().plus(RETRY);
-        try (NodeConnection open = NodeConnection.open(
-                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
-            List<String> command =
-                    new ArrayList<>(List.of("REPLICASET", "SOURCE", runtime.setId(), Long.toString(master.epoch())));
-            command.addAll(words.apply(open));
-            return open.call(Deadlines.COMMAND, command) instanceof RespReply.Failure(String error)
+        try {
+            return call(runtime, node, address, master.epoch(), words) instanceof RespReply.Failure(String error)
                     ? Optional.of(new Refused(plan, node + " answers " + error, retryAt))
                     : Optional.empty();
         } catch (IOException unreachable) {
             // Retry later, but leave the error message empty. The failover state machine already reports an unreachable
             // master.
             return Optional.of(new Refused(plan, "", retryAt));
+        }
+    }
+
+    /// Sends one `REPLICASET SOURCE` command to the master of `epoch`, on a new connection.
+    public static RespReply call(
+            SetRuntime runtime, String node, Address address, long epoch, Function<NodeConnection, List<String>> words)
+            throws IOException {
+        try (NodeConnection open = NodeConnection.open(
+                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
+            List<String> command =
+                    new ArrayList<>(List.of("REPLICASET", "SOURCE", runtime.setId(), Long.toString(epoch)));
+            command.addAll(words.apply(open));
+            return open.call(Deadlines.COMMAND, command);
         }
     }
 }

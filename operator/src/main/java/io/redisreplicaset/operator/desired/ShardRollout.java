@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 /// Decides which shards get a changed template next. It also reverts manual edits of a shard's spec.
 ///
 /// A template reaches one shard at a time, and the next only when every updated shard is healthy again. A bad
-/// template therefore stops at the first shard. `paused` and `hibernated` reach all shards at once.
+/// template therefore stops at the first shard. `paused`, `hibernated` and `source` reach all shards at once.
 public final class ShardRollout {
     private static final Set<ConditionType> MUST_NOT_FAIL =
             Set.of(ConditionType.READY, ConditionType.CONFIG_APPLIED);
@@ -37,7 +37,8 @@ public final class ShardRollout {
         shards.forEach((index, shard) -> {
             RedisReplicaSetSpec spec = shard.getSpec();
             boolean hibernated = template.hibernated() && (spec.hibernated() || !isMigrating);
-            if (spec.paused() != template.paused() || spec.hibernated() != hibernated) {
+            boolean hasOtherSource = !Objects.equals(spec.source(), ShardSets.source(parent, index));
+            if (spec.paused() != template.paused() || spec.hibernated() != hibernated || hasOtherSource) {
                 writes.put(index, ShardSets.suspended(parent, index, spec, hibernated));
             }
         });

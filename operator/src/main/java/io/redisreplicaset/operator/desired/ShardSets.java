@@ -3,14 +3,17 @@ package io.redisreplicaset.operator.desired;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.ShardSpec;
+import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.TlsSpec;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the RedisReplicaSet of each shard from a sharded set's template.
 public final class ShardSets {
@@ -45,6 +48,15 @@ public final class ShardSets {
         return serviceIps.stream().findFirst().map(ip -> isByName ? Names.masterHost(shard) : ip);
     }
 
+    /// The master of the Redis Cluster in `spec.source` that a shard follows; null if there is none.
+    static @Nullable SourceSpec source(RedisShardedSet parent, int index) {
+        SourceSpec cluster = parent.getSpec().source();
+        ClusterSourceStatus status = parent.getStatus().source();
+        return cluster == null || status == null || index >= status.masters().size()
+                ? null
+                : cluster.at(status.masters().get(index));
+    }
+
     /// Builds a shard's replica set, without UID and generation.
     public static RedisReplicaSet set(RedisShardedSet parent, int index) {
         ObjectNode spec = JSON.valueToTree(parent.getSpec().template());
@@ -60,7 +72,7 @@ public final class ShardSets {
         return withSpec(parent, index, spec);
     }
 
-    /// Builds a shard's replica set that differs from its current spec only in `paused` and `hibernated`.
+    /// Builds a replica set that differs from its current spec only in `paused`, `hibernated` and `source`.
     static RedisReplicaSet suspended(
             RedisShardedSet parent, int index, RedisReplicaSetSpec current, boolean hibernated) {
         ObjectNode spec = JSON.valueToTree(current);
@@ -69,6 +81,7 @@ public final class ShardSets {
     }
 
     private static RedisReplicaSet withSpec(RedisShardedSet parent, int index, ObjectNode spec) {
+        spec.set("source", JSON.valueToTree(source(parent, index)));
         RedisReplicaSet set = new RedisReplicaSet();
         set.setMetadata(Metadata.owned(parent, name(parent, index)).build());
         set.setSpec(JSON.convertValue(spec, RedisReplicaSetSpec.class));

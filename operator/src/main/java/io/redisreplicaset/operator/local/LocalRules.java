@@ -47,6 +47,7 @@ final class LocalRules {
             shard.getMetadata().setAnnotations(LocalShard.annotations(set, index));
             unsupported(shard).forEach(problem -> problems.add(ShardedSetRules.inTemplate(problem)));
         }
+        LocalSource.problem(set.getSpec().source()).ifPresent(problems::add);
         if (running instanceof RedisShardedSet before) {
             problems.addAll(ShardedSetRules.problems(set, before.getSpec()));
         }
@@ -76,7 +77,7 @@ final class LocalRules {
                     "no value (rrs local does not support VolumeSnapshots)",
                     snapshot));
         }
-        LocalSource.problem(set.getSpec()).ifPresent(problems::add);
+        LocalSource.problem(set.getSpec().source()).ifPresent(problems::add);
         return problems;
     }
 }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
@@ -15,6 +16,7 @@ import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
 import io.redisreplicaset.operator.sharding.ShardingState;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
@@ -70,7 +73,8 @@ final class LocalShardedSet implements ShardedSetRuntime {
         String name = ShardSets.name(set, index);
         Consumer<Action.Emit> events = event -> context.display()
                 .event(event.message().contains(name) ? event : withPrefix(name, event));
-        return LocalShard.open(context, set, index, new LocalSet.Owner(events, wake, () -> set.getSpec().shards()));
+        return LocalShard.open(
+                context, resource(), index, new LocalSet.Owner(events, wake, () -> set.getSpec().shards()));
     }
 
     private static Action.Emit withPrefix(String shard, Action.Emit event) {
@@ -83,7 +87,7 @@ final class LocalShardedSet implements ShardedSetRuntime {
     }
 
     /// Sets the desired state and triggers a reconcile.
-    void apply(RedisShardedSet wanted) {
+    synchronized void apply(RedisShardedSet wanted) {
         RedisShardedSet before = set;
         set = wanted;
         shards.forEach((index, shard) -> shard.edit(resource -> {
@@ -158,6 +162,21 @@ final class LocalShardedSet implements ShardedSetRuntime {
                     Reason.RECONCILE_FAILED,
                     "cannot delete the directory of " + name + ": " + PlainReason.of(failed)
                             + "; fix that and restart rrs local"));
+        }
+    }
+
+    @Override
+    public Optional<SourceAccess.Entry> secret(AuthSpec.SecretRef reference) {
+        return Optional.empty();
+    }
+
+    @Override
+    public synchronized void removeAnnotation(RedisShardedSet read, String annotation) {
+        // The manifest keeps the annotation, so saving it again repeats the request.
+        if (read.getMetadata().equals(set.getMetadata())) {
+            RedisShardedSet next = resource();
+            next.setMetadata(set.getMetadata().edit().removeFromAnnotations(annotation).build());
+            set = next;
         }
     }
 

@@ -2,7 +2,6 @@ package io.redisreplicaset.operator.local;
 
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
@@ -33,8 +32,8 @@ final class LocalSource {
     }
 
     /// Returns an error if `spec.source` refers to a Secret, which local mode does not support.
-    static Optional<Problem> problem(RedisReplicaSetSpec spec) {
-        return Optional.ofNullable(spec.source())
+    static Optional<Problem> problem(@Nullable SourceSpec spec) {
+        return Optional.ofNullable(spec)
                 .filter(source -> access(source) instanceof SourceAccess.Lacking)
                 .map(_ -> new Problem(
                         "spec.source", "no Secret reference (rrs local does not support Secrets)", "a Secret name"));
@@ -60,7 +59,7 @@ final class LocalSource {
         Map<String, String> annotations =
                 new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
         annotations.keySet().removeAll(usedUp);
-        DesiredSource desired = DesiredSource.of(set.getSpec(), annotations, LocalSource::access);
+        DesiredSource desired = DesiredSource.of(set.getSpec().source(), annotations, LocalSource::access);
         SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
         result.usedUp().ifPresent(annotation -> {
             usedUp.add(annotation);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /// A blocking connection to a data node. Not thread-safe, except for [#close], which wakes a blocked reader.
@@ -75,7 +76,7 @@ public final class NodeConnection implements AutoCloseable {
             Socket outermost = socket;
             if (tls.isPresent()) {
                 long begin = System.nanoTime();
-                outermost = shakeHands(tls.get(), socket, address, timeout);
+                outermost = shakeHands(layer(tls.get(), socket, address.getHostString()), timeout);
                 deadline += System.nanoTime() - begin;
             }
             NodeConnection connection = new NodeConnection(socket, outermost);
@@ -89,11 +90,34 @@ public final class NodeConnection implements AutoCloseable {
         }
     }
 
-    private static Socket shakeHands(SSLContext tls, Socket socket, InetSocketAddress address, Duration timeout)
-            throws IOException {
-        socket.setSoTimeout(millis(timeout));
-        SSLSocket secured = (SSLSocket)
-                tls.getSocketFactory().createSocket(socket, address.getHostString(), address.getPort(), true);
+    /// Connects to a server that is not a data node, without logging in. It cannot prove its identity otherwise,
+    /// so its certificate must have `serverName`.
+    public static NodeConnection openExternal(
+            String host, int port, Optional<SSLContext> tls, String serverName, Duration timeout) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.setTcpNoDelay(true);
+            socket.connect(new InetSocketAddress(host, port), millis(timeout));
+            if (tls.isEmpty()) {
+                return new NodeConnection(socket, socket);
+            }
+            SSLSocket secured = layer(tls.get(), socket, serverName);
+            SSLParameters parameters = secured.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secured.setSSLParameters(parameters);
+            return new NodeConnection(socket, shakeHands(secured, timeout));
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    private static SSLSocket layer(SSLContext tls, Socket socket, String peer) throws IOException {
+        return (SSLSocket) tls.getSocketFactory().createSocket(socket, peer, socket.getPort(), true);
+    }
+
+    private static Socket shakeHands(SSLSocket secured, Duration timeout) throws IOException {
+        secured.setSoTimeout(millis(timeout));
         try {
             secured.startHandshake();
         } catch (SocketTimeoutException silent) {

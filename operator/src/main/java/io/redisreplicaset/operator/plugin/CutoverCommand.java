@@ -1,14 +1,12 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.source.DesiredSource;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,73 +46,61 @@ final class CutoverCommand implements Callable<Integer> {
             throw new PluginException("wanted --force or --unfenced, got both");
         }
         try (NamedSet named = choice.open()) {
-            RedisReplicaSet set = named.read();
-            if (!isCutOver(set)) {
-                named.annotate(DesiredSource.CUTOVER, annotationValue(named, set));
-                set = await(named);
+            ImportingSet set = ImportingSet.read(named);
+            if (!set.isCutOver()) {
+                var request = Map.of(DesiredSource.CUTOVER, annotationValue(named, set));
+                named.annotate(named.client().resource(set.resource()), request);
+                set = await(named, set);
             }
-            spec.commandLine().getOut().println(sourceMessage(set));
+            spec.commandLine().getOut().println(set.sourceMessage());
             return 0;
         }
     }
 
     /// Returns the annotation value that asks the operator to move writes from the external server to this replica
     /// set. Fails if that cannot run now, because the request would stay pending and run unexpectedly later.
-    private String annotationValue(NamedSet named, RedisReplicaSet set) throws PluginException {
-        Phase phase = set.getStatus().phase();
+    private String annotationValue(NamedSet named, ImportingSet set) throws PluginException {
+        Phase phase = set.phase();
         if (phase == Phase.PAUSED || phase == Phase.INVALID) {
             throw new PluginException(
-                    named.name() + " cannot be cut over now: " + set.getStatus().phaseReason());
+                    named.name() + " cannot be cut over now: " + set.phaseReason());
         }
-        SourceStatus source = set.getStatus().source();
+        SourceStatus source = set.source();
         if (source == null || source.dataName() == null) {
-            throw new PluginException(sourceMessage(set));
+            throw new PluginException(set.sourceMessage());
         }
         if (isForced) {
             return DesiredSource.FORCE + source.dataName();
         }
         if (source.state() != SourceState.FOLLOWING && source.state() != SourceState.CUTTING_OVER) {
-            throw new PluginException("the set is not replicating from its source. " + sourceMessage(set));
+            throw new PluginException("the set is not replicating from its source. " + set.sourceMessage());
         }
         return isUnfenced ? DesiredSource.UNFENCED : DesiredSource.SAFE;
     }
 
     /// Waits for the operator to remove the request annotation. It does so when writes have permanently moved to
     /// this replica set, or when the move has failed.
-    private RedisReplicaSet await(NamedSet named) throws PluginException, InterruptedException {
+    private ImportingSet await(NamedSet named, ImportingSet before) throws PluginException, InterruptedException {
         long began = System.nanoTime();
-        RedisReplicaSet set = named.read();
-        while (set.getMetadata().getAnnotations().containsKey(DesiredSource.CUTOVER)) {
+        ImportingSet set = before.reread(named);
+        while (set.resource().getMetadata().getAnnotations().containsKey(DesiredSource.CUTOVER)) {
             if (System.nanoTime() - began > TIMEOUT.toNanos()) {
                 throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
-                        + sourceMessage(set)
+                        + set.sourceMessage()
                         + ". The request is still pending; to cancel it: kubectl -n " + named.namespace()
-                        + " annotate rrs "
+                        + " annotate " + set.kind() + " "
                         + named.name() + " " + DesiredSource.CUTOVER + "-");
             }
             Thread.sleep(POLL_INTERVAL);
-            set = named.read();
+            set = set.reread(named);
         }
         // A null status.source also counts as success. If the user has removed spec.source, the operator clears
         // status.source as soon as the migration completes.
-        if (!isCutOver(set) && set.getStatus().source() != null) {
+        if (!set.isCutOver() && set.source() != null) {
             Thread.sleep(EVENT_DELAY);
             throw new PluginException(
-                    named.name() + " was not cut over: " + named.lastFailure(set, Reason.CUTOVER_FAILED));
+                    named.name() + " was not cut over: " + named.lastFailure(set.resource(), Reason.CUTOVER_FAILED));
         }
         return set;
-    }
-
-    private static boolean isCutOver(RedisReplicaSet set) {
-        SourceStatus source = set.getStatus().source();
-        return source != null && source.state() == SourceState.CUT_OVER;
-    }
-
-    private static String sourceMessage(RedisReplicaSet set) {
-        return set.getStatus().conditions().stream()
-                .filter(condition -> condition.type() == ConditionType.SOURCE_LINKED)
-                .map(SetCondition::message)
-                .findFirst()
-                .orElse(set.getMetadata().getName() + " has no source");
     }
 }

@@ -58,7 +58,7 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     }
 
     /// Lists the set's Events by UID, which excludes those of a deleted set with the same name.
-    List<Event> events(RedisReplicaSet set) {
+    List<Event> events(HasMetadata set) {
         return client.v1()
                 .events()
                 .inNamespace(namespace)
@@ -68,7 +68,7 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     }
 
     /// Explains why an annotation request failed, using the latest Event with the given reason.
-    String lastFailure(RedisReplicaSet set, Reason reason) {
+    String lastFailure(HasMetadata set, Reason reason) {
         return events(set).stream()
                 .filter(event -> reason.word().equals(event.getReason()))
                 .max(Comparator.comparing((Event event) -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
@@ -82,11 +82,12 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
 
     /// Sets all the annotations in one patch. A null value removes the annotation.
     void annotate(Map<String, ? extends @Nullable String> annotations) {
+        annotate(resource(), annotations);
+    }
+
+    void annotate(Resource<?> target, Map<String, ? extends @Nullable String> annotations) {
         var patch = Map.of("metadata", Map.of("annotations", annotations));
-        resource()
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        client.getKubernetesSerialization().asJson(patch));
+        target.patch(PatchContext.of(PatchType.JSON_MERGE), client.getKubernetesSerialization().asJson(patch));
     }
 
     <T extends HasMetadata> List<T> labelled(Class<T> kind, Map<String, String> labels) {

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.sharding.ShardingAction;
 import io.redisreplicaset.operator.sharding.ShardingMachine;
 import io.redisreplicaset.operator.sharding.ShardingState;
@@ -48,6 +49,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     private final Runnable wake;
     private final SlotLinks links;
     private final ShardLifecycle lifecycle;
+    private final ClusterImport clusterImport;
     private final ShardingMachine machine = new ShardingMachine();
     private final ShardMapBuilder maps = new ShardMapBuilder();
 
@@ -73,6 +75,7 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         this.wake = wake;
         this.links = new SlotLinks(channels, executor, clock, wake);
         this.lifecycle = new ShardLifecycle(runtime, wake);
+        this.clusterImport = new ClusterImport(runtime, wake);
         this.firstAnswersDeadline = clock.instant().plus(FIRST_ANSWERS);
     }
 
@@ -126,11 +129,13 @@ public final class ShardedSetCoordinator implements AutoCloseable {
 
     private Instant advance(ShardedSetSnapshot set) {
         lastView = set.view();
+        Optional<ImportPlan> importing = clusterImport.plan(set);
         ShardingStep step = set.isPaused()
                 ? new ShardingStep(List.of(), ShardingStep.Activity.SUSPENDED, "")
                 : set.restore()
                         .conflict()
                         .map(why -> new ShardingStep(List.of(), ShardingStep.Activity.BLOCKED, why))
+                        .or(() -> importing.flatMap(ClusterImport::hold))
                         .orElseGet(() -> machine.step(set.view()));
         Map<Integer, List<String>> commands = new HashMap<>();
         Optional<ShardingAction.Save> save = Optional.empty();
@@ -153,10 +158,10 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         failures.addAll(links.failures());
         failures.addAll(runtime.failures());
         ShardedPhase phase = ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
-        RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures)
+        RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures, importing)
                 .status(save.map(ShardingAction.Save::next).orElse(set.view().state()), runtime::conditions);
-        if (!mayDefer(set, step, status)) {
-            store(set, status, save);
+        if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
+            importing.ifPresent(plan -> clusterImport.execute(set, plan));
         }
         Instant latest = failures.isEmpty() ? next : Collections.min(List.of(next, now.plus(ShardLifecycle.RETRY)));
         return lifecycle.nextReconcile(now, latest);
@@ -184,16 +189,18 @@ public final class ShardedSetCoordinator implements AutoCloseable {
                 && set.view().now().isBefore(statusCurrentAt.plus(interval));
     }
 
-    private void store(ShardedSetSnapshot set, RedisShardedSetStatus status, Optional<ShardingAction.Save> save) {
+    /// Returns false if another writer changed the status first.
+    private boolean store(ShardedSetSnapshot set, RedisShardedSetStatus status, Optional<ShardingAction.Save> save) {
         if (!status.equals(set.resource().getStatus()) && !runtime.saveStatus(set.resource(), status)) {
             wake.run();
-            return;
+            return false;
         }
         statusCurrentAt = set.view().now();
         save.ifPresent(saved -> {
             saved.events().forEach(this::emit);
             wake.run();
         });
+        return true;
     }
 
     private void emit(ShardingAction.Emit event) {
@@ -212,5 +219,6 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     @Override
     public void close() {
         links.close();
+        clusterImport.close();
     }
 }

@@ -1,12 +1,15 @@
 package io.redisreplicaset.operator.shardcoordinator;
 
+import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.util.List;
+import java.util.Optional;
 
 /// The platform that runs one sharded set: Kubernetes or local processes.
 ///
@@ -49,6 +52,12 @@ public interface ShardedSetRuntime {
 
     /// Starts deleting the shard's replica set, provided that it still has this UID.
     void deleteShard(int index, String uid);
+
+    /// Reads a key of a Secret in the set's namespace; empty if either is missing.
+    Optional<SourceAccess.Entry> secret(AuthSpec.SecretRef reference);
+
+    /// Removes the annotation of a request that has ended, unless the user has changed the set since `read`.
+    void removeAnnotation(RedisShardedSet read, String annotation);
 
     /// Publishes an Event about the sharded set. Never throws.
     void emit(Action.Emit event);

@@ -56,7 +56,8 @@ final class ShardedSetSnapshot {
             observed.put(shard.index(), new ObservedShard(shard.uid(), shard.hasHadMaster(), report(shard)));
         }
         ShardingIntent intent = ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
-        view = new ShardingView(adjust.apply(intent), state, observed, now);
+        view = new ShardingView(
+                ClusterImport.withSourceLayout(adjust.apply(intent), resource), state, observed, now);
         SlotLayout known = view.layout();
         // The replicas of an adopted set enter cluster mode first, and need a map before any round can run.
         layout = isAdopting && !known.isAssigned() ? intent.initialLayout() : known;
@@ -167,7 +168,7 @@ final class ShardedSetSnapshot {
                 .flatMap(record -> record.layout().slotsOf(shard.index()).ranges().stream());
     }
 
-    private Optional<ShardReport> report(RuntimeShard shard) {
+    Optional<ShardReport> report(RuntimeShard shard) {
         return reply(shard).report().filter(report -> report.epoch() >= shard.masterEpoch());
     }
 

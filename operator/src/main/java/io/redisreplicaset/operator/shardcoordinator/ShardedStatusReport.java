@@ -8,12 +8,14 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisShardedSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.ShardStatus;
+import io.redisreplicaset.operator.clusterimport.ImportPlan;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingState;
 import io.redisreplicaset.operator.sharding.SlotMigration;
 import io.redisreplicaset.operator.sharding.SlotRanges;
+import io.redisreplicaset.operator.source.SourceStatusReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +24,8 @@ import java.util.function.UnaryOperator;
 /// Computes the status of a sharded set. It holds no counter that changes at rest. Pure.
 ///
 /// @param failures the operator's requests that are failing
-record ShardedStatusReport(ShardedSetSnapshot set, ShardedPhase summary, List<String> failures) {
+record ShardedStatusReport(
+        ShardedSetSnapshot set, ShardedPhase summary, List<String> failures, Optional<ImportPlan> importing) {
     private static final Set<Phase> AT_REST = Set.of(Phase.RUNNING, Phase.PAUSED, Phase.HIBERNATED);
     private static final int COMPLETE = 100;
 
@@ -51,7 +54,17 @@ record ShardedStatusReport(ShardedSetSnapshot set, ShardedPhase summary, List<St
                 set.view().slotsToMove(),
                 set.shards().stream().map(this::shard).toList(),
                 set.reports().flatMap(report -> migration(report).stream()).toList(),
-                conditions);
+                importing.map(ImportPlan::status).orElse(null),
+                withSourceLinked(conditions));
+    }
+
+    private List<SetCondition> withSourceLinked(List<SetCondition> conditions) {
+        return importing
+                .map(plan -> SourceStatusReport.condition(plan.state(), plan.message(), set.view().now(), generation())
+                        .replacedIn(conditions))
+                .orElseGet(() -> conditions.stream()
+                        .filter(condition -> condition.type() != ConditionType.SOURCE_LINKED)
+                        .toList());
     }
 
     private ShardStatus shard(RuntimeShard shard) {

@@ -22,6 +22,8 @@
 /// | `SlotChannel`, `SocketSlotChannel` | sends `REPLICASET SLOTS`; over a socket |
 /// | `ShardMapBuilder` | builds the routing map |
 /// | `ShardLifecycle` | creates, updates and deletes the shards' replica sets |
+/// | `ClusterImport`, `SourceSecrets` | runs the import from `spec.source`; caches its credentials |
+/// | `SourceSurveys`, `SourceSurveyor`, `SourceConnection` | repeats its survey; makes one; visits a node |
 /// | `ShardedPhase`, `ShardedStatusReport` | computes the phase; the rest of the status |
 @NullMarked
 package io.redisreplicaset.operator.shardcoordinator;

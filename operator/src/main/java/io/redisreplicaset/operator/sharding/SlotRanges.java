@@ -65,7 +65,7 @@ public record SlotRanges(List<Range> ranges) {
         return ranges.stream().anyMatch(range -> range.first <= slot && slot <= range.last);
     }
 
-    boolean containsAll(SlotRanges other) {
+    public boolean containsAll(SlotRanges other) {
         List<Range> both = new ArrayList<>(ranges);
         both.addAll(other.ranges);
         return equals(new SlotRanges(both));

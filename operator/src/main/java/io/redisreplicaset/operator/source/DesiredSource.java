@@ -1,11 +1,11 @@
 package io.redisreplicaset.operator.source;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SourceSpec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The user's settings for importing data from an external Redis server: `spec.source` and two annotations.
 ///
@@ -33,13 +33,13 @@ public record DesiredSource(Optional<Source> source, Optional<String> cutover, O
 
     public record Source(String address, SourceAccess access) {}
 
-    /// Reads the import settings from the spec and annotations.
+    /// Reads the import settings from `spec.source` and the annotations.
     ///
     /// @param access reads the external Redis server's credentials from its Secrets
     public static DesiredSource of(
-            RedisReplicaSetSpec spec, Map<String, String> annotations, Function<SourceSpec, SourceAccess> access) {
+            @Nullable SourceSpec spec, Map<String, String> annotations, Function<SourceSpec, SourceAccess> access) {
         return new DesiredSource(
-                Optional.ofNullable(spec.source()).map(source -> new Source(source.address(), access.apply(source))),
+                Optional.ofNullable(spec).map(source -> new Source(source.address(), access.apply(source))),
                 Optional.ofNullable(annotations.get(CUTOVER)).map(String::strip),
                 Optional.ofNullable(annotations.get(REPLACE_DATA)).map(String::strip));
     }

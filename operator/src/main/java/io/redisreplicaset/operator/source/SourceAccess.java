@@ -20,6 +20,16 @@ public sealed interface SourceAccess {
     /// @param token a version ID that changes whenever they may have changed; it reveals nothing about passwords
     /// @param text their encoding for the command `REPLICASET SOURCE … LINK`
     record Known(String token, String text) implements SourceAccess {
+        /// Returns one value of `text`, or an empty string if it has none of that name.
+        public String field(String name) {
+            return text.lines()
+                    .filter(line -> line.startsWith(name + " "))
+                    .map(line -> Base64.getDecoder().decode(line.substring(name.length() + 1)))
+                    .map(value -> new String(value, StandardCharsets.UTF_8))
+                    .findFirst()
+                    .orElse("");
+        }
+
         @Override
         public String toString() {
             return "access " + token;

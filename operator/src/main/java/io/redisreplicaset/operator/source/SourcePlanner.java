@@ -25,6 +25,14 @@ public record SourcePlanner(DesiredSource desired, SourceReport report, boolean 
                         () -> report.cutover() == Cutover.NONE ? new SourcePlan.Idle() : Order.of("CUTOVER", "cancel"));
     }
 
+    /// Decides for a shard, whose cut-over only its sharded set may start or cancel.
+    public SourcePlan nextForShard() {
+        if (desired.cutover().isPresent()) {
+            return fail("all shards cut over together, so annotate the RedisShardedSet instead");
+        }
+        return desired.replaceData().map(this::replace).or(this::stageOrLink).orElseGet(SourcePlan.Idle::new);
+    }
+
     private SourcePlan replace(String name) {
         if (desired.source().isEmpty()) {
             return refuse(

@@ -61,24 +61,27 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
     }
 
     public RedisReplicaSetStatus describe(RedisReplicaSetStatus status, Instant now, long generation) {
-        boolean isLinked = state == SourceState.FOLLOWING || state == SourceState.CUTTING_OVER;
         return status.toBuilder()
                 .source(new SourceStatus(
                         state,
                         lagSeconds.isPresent() ? lagSeconds.getAsLong() : null,
                         dataName.isEmpty() ? null : dataName))
-                .condition(new SetCondition(
-                        ConditionType.SOURCE_LINKED,
-                        ConditionStatus.of(isLinked),
-                        state.word(),
-                        message,
-                        now,
-                        generation))
+                .condition(condition(state, message, now, generation))
                 .build();
+    }
+
+    public static SetCondition condition(SourceState state, String message, Instant now, long generation) {
+        boolean isLinked = state == SourceState.FOLLOWING || state == SourceState.CUTTING_OVER;
+        return new SetCondition(
+                ConditionType.SOURCE_LINKED, ConditionStatus.of(isLinked), state.word(), message, now, generation);
     }
 
     /// Returns the Event to emit when the set enters this state.
     public Optional<Action.Emit> event() {
+        return event(state, message);
+    }
+
+    public static Optional<Action.Emit> event(SourceState state, String message) {
         Optional<Reason> reason = switch (state) {
             case CONNECTING, CUTTING_OVER -> Optional.empty();
             case COPYING, FOLLOWING -> Optional.of(Reason.SOURCE_LINKED);

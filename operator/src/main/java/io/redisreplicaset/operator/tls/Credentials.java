@@ -1,9 +1,7 @@
 package io.redisreplicaset.operator.tls;
 
 import io.redisreplicaset.operator.desired.TlsSecret;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
@@ -23,9 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// The TLS certificate, key and trusted CAs shared by a set's data nodes and by the operator's connections to them.
 ///
@@ -133,31 +129,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
 
     /// Creates an SSLContext for connecting to data nodes.
     public SSLContext context() {
-        try {
-            KeyStore own = emptyStore();
-            own.setKeyEntry("own", key, new char[0], chain.toArray(X509Certificate[]::new));
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(own, new char[0]);
-            KeyStore trusted = emptyStore();
-            for (X509Certificate each : trusted()) {
-                trusted.setCertificateEntry(Pem.fingerprint(each), each);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException | IOException refused) {
-            throw new IllegalStateException("the certificate cannot be used: " + refused.getMessage(), refused);
-        }
-    }
-
-    /// Creates an empty in-memory key store. It is JKS, because the 10,000 hashing rounds of PKCS #12 would be
-    /// wasted on a store that is never saved.
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        return store;
+        return ClientTls.context(Optional.of(new ClientTls.Identity(chain, key)), trusted());
     }
 
     static Instant begin(X509Certificate certificate) {

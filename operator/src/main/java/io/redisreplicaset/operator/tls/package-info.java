@@ -17,6 +17,7 @@
 /// | [ManagedCas], `CertificateAuthority` | the renewal schedule for operator-managed certificates; issues them |
 /// | [Rollover] | the next step of a certificate rotation |
 /// | [TlsReport] | the `TlsReady` condition |
+/// | [ClientTls] | the SSLContext of an outgoing connection |
 /// | [Pem] | PEM encoding and parsing |
 /// | `AlternativeNames` | the DNS names and IP addresses in a certificate |
 @NullMarked

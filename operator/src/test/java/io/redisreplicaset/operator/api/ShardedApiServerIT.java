@@ -50,6 +50,8 @@ final class ShardedApiServerIT {
             orders    | {shards: 1, template: {config: {port: 1}}}                  | spec.template.config
             orders    | {shards: 1, template: {shard: {of: orders, index: 0}}}      | spec.template.shard
             orders    | {shards: 1, template: {source: {host: old}}}                | spec.template.source
+            orders    | {shards: 1, adopt: cache, source: {host: old}}              | spec.source
+            orders    | {shards: 1, source: {host: old, port: 0}}                   | spec.source.port
             orders    | {shards: 1, template: {services: {allNodes: {}}}}           | template.services.allNodes
             orders    | {shards: 1, template: {services: {master: {type: NodePort}}}} | services.master.type
             a2345678901234567890123456789012345678901234567 | {shards: 1}           | metadata.name

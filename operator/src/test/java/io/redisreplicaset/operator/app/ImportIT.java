@@ -97,7 +97,7 @@ final class ImportIT {
         return redis;
     }
 
-    private static String[] documentedAclCommand() {
+    static String[] documentedAclCommand() {
         return new CommittedFile("docs/import.md")
                 .text()
                 .lines()

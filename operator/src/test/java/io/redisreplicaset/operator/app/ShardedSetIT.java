@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -14,6 +15,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.RealRedis;
+import io.redisreplicaset.operator.RealRedisCluster;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
@@ -25,6 +28,7 @@ import io.redisreplicaset.operator.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -107,6 +111,42 @@ final class ShardedSetIT {
             assertThat(orders.call("CLUSTER", "SLOTS")).startsWith("0 16383 ");
             assertThat(orders.connection()).containsEntry("password", password);
             assertThat(here.secret("cache-auth").hasOwnerReferenceFor(orders.resource().require())).isTrue();
+        }
+    }
+
+    @Test
+    void a_redis_cluster_is_imported_and_cut_over_with_the_plugin(@TempDir Path disks) throws Exception {
+        try (RealRedisCluster source = new RealRedisCluster();
+                OperatedNamespace here = open("importing-cluster", disks, _ -> true)) {
+            source.start(disks, Map.of());
+            source.first().ask("SET", "bar", "imported");
+            source.second().ask("SET", "foo", "imported");
+            for (RealRedis node : source.nodes()) {
+                node.ask(ImportIT.documentedAclCommand());
+                node.ask("ACL", "SETUSER", "importer", "+cluster|nodes");
+            }
+            source.replica().ask("ACL", "SETUSER", "importer", "-config|set");
+            OperatedShardedSet orders = new OperatedShardedSet(here, "orders");
+            orders.create("{shards: 2, template: {replicas: 1, " + FAILOVER + "}, source: {host: 127.0.0.1, port: "
+                    + source.second().port() + ", username: importer, secretRef: {name: absent}}}");
+            orders.awaitPhase(Phase.CREATING, "Secret absent has no key password");
+            SecretBuilder login = new SecretBuilder().withNewMetadata().withName("old").endMetadata();
+            orders.all(Secret.class).resource(login.addToStringData("password", "PASSWORD").build()).create();
+            orders.merge("spec: {source: {secretRef: {name: old}}}");
+            orders.awaitPhase(Phase.CREATING, "The shards follow all masters");
+
+            Kubectl kubectl = Kubectl.of(client.getConfiguration(), "importing-cluster", disks);
+            await().atMost(OperatedShardedSet.TIMEOUT)
+                    .until(() -> kubectl.run("cutover", "orders").printed(), text -> text.contains("NOPERM"));
+            assertThat(source.first().ask("SET", "bar", "imported")).isEqualTo("OK");
+            source.replica().ask("ACL", "SETUSER", "importer", "+config|set");
+            await().atMost(OperatedShardedSet.TIMEOUT)
+                    .until(() -> kubectl.run("cutover", "orders").printed(), text -> text.contains("no write was"));
+
+            orders.merge("spec: {source: null}");
+            orders.awaitRunning(2);
+            assertValues(orders, "imported");
+            assertThat(orders.status().source()).isNull();
         }
     }
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Manifest;
@@ -14,6 +15,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.sharding.SlotRanges;
 import io.redisreplicaset.operator.sim.FaultlessShards;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.SetIntent;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 
@@ -197,6 +200,16 @@ final class FakeShardedSet implements ShardedSetRuntime {
         assertThat(masters.servedSlots(index)).isZero();
         assertThat(shard(index).resource.getMetadata().getUid()).isEqualTo(uid);
         shards.remove(index);
+    }
+
+    @Override
+    public Optional<SourceAccess.Entry> secret(AuthSpec.SecretRef reference) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void removeAnnotation(RedisShardedSet read, String annotation) {
+        read.getMetadata().getAnnotations().remove(annotation);
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceSync;
-import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
@@ -79,7 +78,8 @@ public final class SourceReconciler {
             given.entrySet().retainAll(annotations.entrySet());
         }
         annotations = given;
-        DesiredSource desired = DesiredSource.of(judged.getSpec(), annotations, source -> access(judged, source));
+        DesiredSource desired =
+                DesiredSource.of(judged.getSpec().source(), annotations, source -> access(judged, source));
         SourceSync.Result result = sourceSync.reconcile(view, desired, before, generation);
         SourceStatus after = result.describe().apply(stored.getStatus()).source();
         isFailing = after != null && after.state() == SourceState.FAILING;
@@ -96,18 +96,11 @@ public final class SourceReconciler {
         }
         SourceAccess access;
         try {
-            access = SourceAccess.of(source, (name, key) -> entry(set, name, key));
+            access = SourceAccess.of(source, (name, key) -> secrets.entry(set, name, key));
         } catch (KubernetesClientException failed) {
             access = same.map(Reading::access).orElseGet(() -> new SourceAccess.Lacking(PlainReason.of(failed)));
         }
         last = new Reading(source, access, now);
         return access;
-    }
-
-    private Optional<SourceAccess.Entry> entry(RedisReplicaSet set, String name, String key) {
-        return Optional.ofNullable(secrets.read(set, name))
-                .flatMap(secret -> NodeSecret.password(secret, key)
-                        .map(value -> new SourceAccess.Entry(
-                                value, secret.getMetadata().getResourceVersion())));
     }
 }

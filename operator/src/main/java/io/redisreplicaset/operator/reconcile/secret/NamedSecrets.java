@@ -7,10 +7,12 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
 import io.redisreplicaset.operator.reconcile.kube.ApiErrors;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,14 @@ public record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
                         .withName(name)
                         .get()
                 : null;
+    }
+
+    /// Reads one key of a Secret that `spec.source` refers to.
+    public Optional<SourceAccess.Entry> entry(HasMetadata set, String name, String key) {
+        return Optional.ofNullable(read(set, name))
+                .flatMap(secret -> NodeSecret.password(secret, key)
+                        .map(value -> new SourceAccess.Entry(
+                                value, secret.getMetadata().getResourceVersion())));
     }
 
     /// Applies `spec.inheritedMetadata` to a Secret that the set owns. Other Secrets are returned unchanged.

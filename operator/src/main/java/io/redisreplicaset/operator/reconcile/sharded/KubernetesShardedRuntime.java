@@ -1,6 +1,9 @@
 package io.redisreplicaset.operator.reconcile.sharded;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
@@ -10,14 +13,18 @@ import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.reconcile.kube.OperatorEnvironment;
 import io.redisreplicaset.operator.reconcile.kube.OwnerChecks;
+import io.redisreplicaset.operator.reconcile.secret.NamedSecrets;
 import io.redisreplicaset.operator.shardcoordinator.RuntimeShard;
 import io.redisreplicaset.operator.shardcoordinator.ShardedSetRuntime;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.source.SourceAccess;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.model.Action;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -144,6 +151,28 @@ final class KubernetesShardedRuntime implements ShardedSetRuntime {
     @Override
     public void deleteShard(int index, String uid) {
         cluster.shards().delete(stored, index, uid);
+    }
+
+    @Override
+    public Optional<SourceAccess.Entry> secret(AuthSpec.SecretRef reference) {
+        return new NamedSecrets(env.client(), env.metrics()).entry(stored, reference.name(), reference.key());
+    }
+
+    @Override
+    public void removeAnnotation(RedisShardedSet read, String annotation) {
+        // `stored` differs from `read` at most by this reconcile's own status update.
+        String version = stored.getMetadata().getResourceVersion();
+        var metadata = Map.of("resourceVersion", version, "annotations", Collections.singletonMap(annotation, null));
+        String patch = env.client().getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        try {
+            stored = env.client().resource(stored).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            env.metrics().wrote("annotation");
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            stored = OwnerChecks.requireLive(env.client(), read);
+        }
     }
 
     @Override

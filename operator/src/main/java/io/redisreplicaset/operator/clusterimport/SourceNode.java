@@ -1,0 +1,63 @@
+package io.redisreplicaset.operator.clusterimport;
+
+import io.redisreplicaset.operator.sharding.SlotRanges;
+import io.redisreplicaset.operator.topology.model.Address;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A node of the source, as one line of `CLUSTER NODES` describes it.
+///
+/// @param address has an empty host if the node has not learnt its own, or if the cluster has lost it
+/// @param isMyself whether this node gave the reply
+/// @param isMigrating whether a slot is migrating from or to it; only its own reply shows that
+public record SourceNode(
+        String id, Address address, boolean isMyself, long configEpoch, SlotRanges slots, boolean isMigrating) {
+    /// Bounds the connections of one survey: 64 masters with seven replicas each.
+    static final int MAX_NODES = 512;
+
+    private static final Pattern LINE = Pattern.compile(
+            "(?<id>[0-9a-f]{40}) (?<host>[-\\w.:]{0,253}):(?<port>\\d{1,5})(?:@\\S*)? (?<flags>\\S+) \\S+ \\S+ \\S+"
+                    + " (?<epoch>\\d{1,18}) \\S+(?<slots>.*)");
+
+    /// Parses a reply, without the nodes that are still in their handshake and have no ID yet.
+    ///
+    /// @throws IllegalArgumentException if the reply is malformed or too long
+    public static List<SourceNode> parseAll(String reply) {
+        List<SourceNode> nodes = reply.lines().flatMap(line -> parse(line).stream()).toList();
+        if (nodes.size() > MAX_NODES) {
+            throw new IllegalArgumentException(
+                    "CLUSTER NODES: expected at most " + MAX_NODES + " nodes, got " + nodes.size());
+        }
+        if (nodes.stream().filter(SourceNode::isMyself).count() != 1) {
+            throw new IllegalArgumentException("CLUSTER NODES: expected exactly one line with the flag myself");
+        }
+        return nodes;
+    }
+
+    private static Optional<SourceNode> parse(String line) {
+        Matcher fields = LINE.matcher(line);
+        if (!fields.matches()) {
+            throw new IllegalArgumentException("CLUSTER NODES: expected a node, got '%.100s'".formatted(line));
+        }
+        List<String> flags = List.of(fields.group("flags").split(",", -1));
+        if (flags.contains("handshake")) {
+            return Optional.empty();
+        }
+        // Migrations follow the slots, as `[slot->-target]` or `[slot-<-source]`.
+        String[] slotsAndMigrations = fields.group("slots").split("\\[", 2);
+        String slots = slotsAndMigrations[0].strip().replace(' ', ',');
+        return Optional.of(new SourceNode(
+                fields.group("id"),
+                new Address(fields.group("host"), Integer.parseInt(fields.group("port"))),
+                flags.contains("myself"),
+                Long.parseLong(fields.group("epoch")),
+                flags.contains("master") && !slots.isEmpty() ? SlotRanges.parse(slots) : new SlotRanges(List.of()),
+                slotsAndMigrations.length > 1));
+    }
+
+    public SourceNode at(Address reachedAt) {
+        return new SourceNode(id, reachedAt, isMyself, configEpoch, slots, isMigrating);
+    }
+}

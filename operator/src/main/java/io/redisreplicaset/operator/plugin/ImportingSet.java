@@ -1,0 +1,65 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redisreplicaset.operator.api.ClusterSourceStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.RedisShardedSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What `cutover` needs to know of a replica set or a sharded set.
+///
+/// @param source null if the set takes part in no import
+record ImportingSet(
+        HasMetadata resource,
+        @Nullable Phase phase,
+        @Nullable String phaseReason,
+        @Nullable SourceStatus source,
+        List<SetCondition> conditions) {
+
+    static ImportingSet read(NamedSet named) throws PluginException {
+        Optional<RedisShardedSet> sharded = named.sharded();
+        return sharded.isPresent() ? of(sharded.get()) : of(named.read());
+    }
+
+    private static ImportingSet of(RedisReplicaSet set) {
+        RedisReplicaSetStatus status = set.getStatus();
+        return new ImportingSet(set, status.phase(), status.phaseReason(), status.source(), status.conditions());
+    }
+
+    private static ImportingSet of(RedisShardedSet set) {
+        RedisShardedSetStatus status = set.getStatus();
+        ClusterSourceStatus all = status.source();
+        SourceStatus source = all == null ? null : new SourceStatus(all.state(), all.lagSeconds(), all.dataName());
+        return new ImportingSet(set, status.phase(), status.phaseReason(), source, status.conditions());
+    }
+
+    ImportingSet reread(NamedSet named) throws PluginException {
+        return resource instanceof RedisShardedSet ? read(named) : of(named.read());
+    }
+
+    /// The resource's short name for kubectl.
+    String kind() {
+        return resource instanceof RedisShardedSet ? "rrsharded" : "rrs";
+    }
+
+    boolean isCutOver() {
+        return source != null && source.state() == SourceState.CUT_OVER;
+    }
+
+    String sourceMessage() {
+        return conditions.stream()
+                .filter(condition -> condition.type() == ConditionType.SOURCE_LINKED)
+                .map(SetCondition::message)
+                .findFirst()
+                .orElse(resource.getMetadata().getName() + " has no source");
+    }
+}

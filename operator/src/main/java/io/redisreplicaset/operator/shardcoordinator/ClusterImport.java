@@ -1,0 +1,159 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.ClusterSourceStatus;
+import io.redisreplicaset.operator.api.RedisShardedSet;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.clusterimport.ImportPlan;
+import io.redisreplicaset.operator.clusterimport.ImportPlanner;
+import io.redisreplicaset.operator.clusterimport.ImportShard;
+import io.redisreplicaset.operator.clusterimport.ImportView;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceSync;
+import io.redisreplicaset.operator.sharding.ShardingIntent;
+import io.redisreplicaset.operator.sharding.ShardingState;
+import io.redisreplicaset.operator.sharding.ShardingStep;
+import io.redisreplicaset.operator.sharding.SlotLayout;
+import io.redisreplicaset.operator.sharding.SlotRanges;
+import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceStatusReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Carries out what [ImportPlanner] decides for one sharded set. Like its coordinator, it never waits for a node.
+final class ClusterImport implements AutoCloseable {
+    /// How long an order may take to show in a master's status before it is sent again.
+    private static final Duration RESEND_AFTER = Duration.ofSeconds(1);
+
+    private record Sent(List<String> words, Instant at) {}
+
+    private final ShardedSetRuntime runtime;
+    private final Runnable wake;
+    private final SourceSurveys surveys;
+    private final SourceSecrets secrets;
+    private final Map<Integer, Sent> lastSent = new HashMap<>();
+
+    ClusterImport(ShardedSetRuntime runtime, Runnable wake) {
+        this.runtime = runtime;
+        this.wake = wake;
+        this.surveys = new SourceSurveys(wake);
+        this.secrets = new SourceSecrets(runtime);
+    }
+
+    /// Gives each shard the slots of the master that it imports from, as the result of the first round.
+    static ShardingIntent withSourceLayout(ShardingIntent intent, RedisShardedSet resource) {
+        List<SlotRanges> slots = stored(resource).masters().stream()
+                .map(master -> SlotRanges.parse(master.slots()))
+                .toList();
+        return slots.isEmpty()
+                ? intent
+                : new ShardingIntent(intent.shards(), SlotLayout.of(slots), ShardingIntent.Migrations.SUSPENDED);
+    }
+
+    private static ClusterSourceStatus stored(RedisShardedSet resource) {
+        return Objects.requireNonNullElse(resource.getStatus().source(), ClusterSourceStatus.EMPTY);
+    }
+
+    /// Returns empty if the set takes part in no import.
+    Optional<ImportPlan> plan(ShardedSetSnapshot set) {
+        ClusterSourceStatus stored = stored(set.resource());
+        SourceSpec spec = set.resource().getSpec().source();
+        if (spec == null && stored.masters().isEmpty()) {
+            return Optional.empty();
+        }
+        secrets.expire(stored.state() == SourceState.FOLLOWING, set.view().now());
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(set.resource().getMetadata().getAnnotations(), Map.of());
+        DesiredSource desired = DesiredSource.of(spec, annotations, secrets::access);
+        Map<Integer, ImportShard> shards = new HashMap<>();
+        set.shards().forEach(shard -> observe(set, shard).ifPresent(seen -> shards.put(shard.index(), seen)));
+        return Optional.of(ImportPlanner.plan(new ImportView(
+                desired,
+                stored,
+                desired.source().flatMap(source -> surveys.latest(source.access())),
+                shards,
+                set.view().shardsToRun().stream().filter(index -> !shards.containsKey(index)).toList(),
+                slots(set),
+                master -> spec != null && secrets.access(spec.at(master)) instanceof SourceAccess.Known known
+                        ? known.token()
+                        : "")));
+    }
+
+    private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {
+        SourceStatus status = shard.resource().getStatus().source();
+        boolean holdsData = status != null && status.state() == SourceState.HOLDS_DATA;
+        return shard.master().flatMap(master -> set.report(shard)
+                .map(report -> new ImportShard(master.status().source(), holdsData, report.populated())));
+    }
+
+    private static ImportView.Slots slots(ShardedSetSnapshot set) {
+        ShardingState state = set.view().state();
+        if (set.servedSlots() == SlotRanges.SLOT_COUNT) {
+            return ImportView.Slots.SERVED;
+        }
+        if (state.layout().isAssigned() || set.reports().anyMatch(report -> report.record().layout().isAssigned())) {
+            return ImportView.Slots.ASSIGNED;
+        }
+        return state.term() > 0 ? ImportView.Slots.ASSIGNING : ImportView.Slots.UNASSIGNED;
+    }
+
+    /// Returns the step that replaces the sharding machine's while the shards must not get their slots.
+    static Optional<ShardingStep> hold(ImportPlan plan) {
+        boolean needsUser = plan.state() == SourceState.DIVERGED || plan.state() == SourceState.DETACHED;
+        var activity = needsUser ? ShardingStep.Activity.BLOCKED : ShardingStep.Activity.WAITING;
+        return plan.mayAssign() ? Optional.empty() : Optional.of(new ShardingStep(List.of(), activity, plan.message()));
+    }
+
+    /// Acts on a plan whose status has been stored.
+    void execute(ShardedSetSnapshot set, ImportPlan plan) {
+        Instant now = set.view().now();
+        SourceSpec spec = set.resource().getSpec().source();
+        if (spec != null && secrets.access(spec) instanceof SourceAccess.Known access) {
+            plan.survey().ifPresent(kind -> surveys.refresh(kind, access, plan.status().masters(), now));
+        }
+        for (RuntimeShard shard : set.shards()) {
+            Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));
+        }
+        if (plan.state() != stored(set.resource()).state()) {
+            SourceStatusReport.event(plan.state(), plan.message()).ifPresent(runtime::emit);
+        }
+        if (!plan.status().equals(stored(set.resource()))) {
+            wake.run();
+        }
+        plan.withdrawal().ifPresent(withdrawal -> {
+            withdrawal.event().ifPresent(runtime::emit);
+            runtime.removeAnnotation(set.resource(), withdrawal.annotation());
+            wake.run();
+        });
+    }
+
+    private void send(RuntimeShard shard, List<String> words, Instant now) {
+        Sent last = lastSent.get(shard.index());
+        if (last != null && last.words.equals(words) && now.isBefore(last.at.plus(RESEND_AFTER))) {
+            return;
+        }
+        lastSent.put(shard.index(), new Sent(words, now));
+        RuntimeShard.LiveNode master = shard.master().orElseThrow();
+        SetRuntime owner = shard.monitor().orElseThrow().runtime();
+        Thread.ofVirtual().name("source-order").start(() -> {
+            try {
+                SourceSync.call(owner, master.observed().name(), master.address(), master.status().epoch(), _ -> words);
+            } catch (IOException unreachable) {
+                // As after a refusal, the master's status shows what is still to be done.
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        surveys.interrupt();
+    }
+}

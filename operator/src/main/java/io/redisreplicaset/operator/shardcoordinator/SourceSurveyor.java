@@ -1,0 +1,163 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
+import io.redisreplicaset.operator.clusterimport.SourceNode;
+import io.redisreplicaset.operator.clusterimport.SourceSurvey;
+import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.tls.ClientTls;
+import io.redisreplicaset.operator.tls.InvalidTlsSecretException;
+import io.redisreplicaset.operator.topology.model.Address;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/// Makes one survey of the Redis Cluster being imported. It blocks, and visits all nodes in parallel.
+final class SourceSurveyor {
+    /// How many other nodes are asked for the list of nodes while the one in `spec.source` is unreachable.
+    private static final int MAX_FALLBACKS = 4;
+
+    private final SourceAccess.Known access;
+    private final Optional<SSLContext> tls;
+    private final Map<String, String> failuresById = new ConcurrentSkipListMap<>();
+    private final Map<String, Address> mentionedById = new ConcurrentHashMap<>();
+    private final AtomicInteger unsavedNodes = new AtomicInteger();
+
+    private SourceSurveyor(SourceAccess.Known access) throws InvalidTlsSecretException {
+        this.access = access;
+        this.tls = access.field("tls-name").isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        ClientTls.forSource(access.field("tls-ca"), access.field("tls-cert"), access.field("tls-key")));
+    }
+
+    /// Returns the survey, in which every error is a failure.
+    ///
+    /// @param masters the masters that the shards follow. A cluster that knows none of them is left untouched
+    /// @param lastReached the nodes of the previous survey
+    static SourceSurvey survey(
+            Kind kind, SourceAccess.Known access, List<Master> masters, List<SourceNode> lastReached) {
+        try {
+            SourceSurveyor surveyor = new SourceSurveyor(access);
+            return surveyor.visitCluster(kind, surveyor.findNodes(masters, lastReached));
+        } catch (IOException | InvalidTlsSecretException | RuntimeException failed) {
+            return SourceSurvey.failed(kind, PlainReason.of(failed));
+        }
+    }
+
+    private List<SourceNode> findNodes(List<Master> masters, List<SourceNode> lastReached) throws IOException {
+        Address named = new Address(access.field("host"), Integer.parseInt(access.field("port")));
+        List<SourceNode> nodes;
+        try {
+            nodes = listedBy(named);
+        } catch (IOException unreachable) {
+            Stream<Address> others = Stream.concat(
+                    lastReached.stream().map(SourceNode::address),
+                    masters.stream().map(master -> new Address(master.host(), master.port())));
+            return others.distinct()
+                    .limit(MAX_FALLBACKS)
+                    .map(this::listedIfReachable)
+                    .filter(listed -> includesAny(listed, masters))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException(named + ": " + PlainReason.of(unreachable)));
+        }
+        if (!masters.isEmpty() && !includesAny(nodes, masters)) {
+            throw new ProtocolException(named + " is not in the cluster that the import began with. Correct"
+                    + " spec.source, or delete this set and its volumes and import again");
+        }
+        return nodes;
+    }
+
+    private static boolean includesAny(List<SourceNode> nodes, List<Master> masters) {
+        Set<String> ids = nodes.stream().map(SourceNode::id).collect(Collectors.toSet());
+        return masters.stream().map(Master::id).anyMatch(ids::contains);
+    }
+
+    private List<SourceNode> listedIfReachable(Address address) {
+        try {
+            return listedBy(address);
+        } catch (IOException unreachable) {
+            return List.of();
+        }
+    }
+
+    private List<SourceNode> listedBy(Address address) throws IOException {
+        try (SourceConnection connection = SourceConnection.open(address, access, tls)) {
+            return connection.nodes().stream()
+                    .map(node -> node.isMyself() && node.address().host().isEmpty() ? node.at(address) : node)
+                    .toList();
+        }
+    }
+
+    private SourceSurvey visitCluster(Kind kind, List<SourceNode> listed) {
+        List<SourceNode> reached = visitAll(kind, listed);
+        if (kind == Kind.CLOSE) {
+            // A replica may have been promoted, and have accepted writes, after it replied and before it was closed.
+            reached = visitAll(Kind.READ, reached);
+        }
+        listed.forEach(node -> mentionedById.remove(node.id()));
+        mentionedById.forEach(
+                (id, address) -> fail(id, address, "only some nodes of the source list it"));
+        return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get());
+    }
+
+    private List<SourceNode> visitAll(Kind kind, List<SourceNode> nodes) {
+        List<Future<Optional<SourceNode>>> visits;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            visits = nodes.stream()
+                    .sorted(Comparator.comparing(SourceNode::id))
+                    .map(node -> threads.submit(() -> visit(kind, node)))
+                    .toList();
+        }
+        return visits.stream().flatMap(visit -> visit.resultNow().stream()).toList();
+    }
+
+    /// Returns the node's own description, even if it then refuses to be closed.
+    private Optional<SourceNode> visit(Kind kind, SourceNode listed) {
+        Optional<SourceNode> own = Optional.empty();
+        if (listed.address().host().isEmpty()) {
+            fail(listed.id(), listed.address(), "the source has no address for it");
+            return own;
+        }
+        try (SourceConnection connection = SourceConnection.open(listed.address(), access, tls)) {
+            own = Optional.of(identify(listed, connection.nodes()));
+            if (kind == Kind.CHECK || kind == Kind.CLOSE) {
+                connection.prepareFence();
+            }
+            if (kind == Kind.CLOSE && !connection.fence()) {
+                unsavedNodes.incrementAndGet();
+            }
+        } catch (IOException | IllegalArgumentException failed) {
+            fail(listed.id(), listed.address(), PlainReason.of(failed));
+        }
+        return own;
+    }
+
+    /// The address of a dead node may now belong to an unrelated server, which must not be closed.
+    private SourceNode identify(SourceNode listed, List<SourceNode> reply) throws ProtocolException {
+        SourceNode own = reply.stream()
+                .filter(node -> node.isMyself() && node.id().equals(listed.id()))
+                .findFirst()
+                .orElseThrow(() -> new ProtocolException("another node has that address now"));
+        reply.forEach(node -> mentionedById.put(node.id(), node.address()));
+        return own.at(listed.address());
+    }
+
+    private void fail(String id, Address address, String why) {
+        failuresById.put(id, "node " + id + " at " + address + " fails: " + why);
+    }
+}

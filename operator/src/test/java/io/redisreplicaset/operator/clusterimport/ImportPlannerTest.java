@@ -1,0 +1,267 @@
+package io.redisreplicaset.operator.clusterimport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ClusterSourceStatus;
+import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.sharding.SlotLayout;
+import io.redisreplicaset.operator.sharding.SlotRanges;
+import io.redisreplicaset.operator.source.DesiredSource;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.topology.model.Address;
+import io.redisreplicaset.operator.topology.model.SourceReport;
+import io.redisreplicaset.operator.topology.model.SourceReport.Cutover;
+import io.redisreplicaset.operator.topology.model.SourceReport.Link;
+import io.redisreplicaset.operator.topology.model.SourceReport.Stage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Each test starts with two shards that follow the masters `a` and `b`. The node `c` is a replica.
+final class ImportPlannerTest {
+    private static final String LOW = "0-99,200-8000";
+    private static final String HIGH = "100-199,8001-16383";
+    private static final SourceNode A = node("a", LOW, 1);
+    private static final SourceNode B = node("b", HIGH, 2);
+    private static final SlotRanges NO_SLOTS = SlotRanges.parse("-");
+    private static final List<String> SAFE = List.of("CUTOVER", "safe");
+
+    private final Map<String, String> annotations = new HashMap<>();
+    private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
+    private @Nullable SourceSpec spec = new SourceSpec("c", 6379, null, null, null);
+    private List<SourceNode> nodes = List.of(B, node("c", "-", 1), A);
+    private List<String> failures = List.of();
+    private int unsavedNodes;
+    private ClusterSourceStatus stored = ClusterSourceStatus.EMPTY;
+    private ImportView.Slots slots = ImportView.Slots.UNASSIGNED;
+
+    private static SourceNode node(String name, String slots, long epoch) {
+        return new SourceNode(name, new Address(name, 6379), true, epoch, SlotRanges.parse(slots), false);
+    }
+
+    private static ImportShard following(String master) {
+        return shard(master, Link.UP, 0, Cutover.NONE);
+    }
+
+    private static ImportShard shard(String master, Link link, long lag, Cutover cutover) {
+        String kind = cutover == Cutover.NONE ? "" : "safe";
+        var report = new SourceReport(Stage.FOLLOWING, true, master, link, "", lag, cutover, kind, "", "of-" + master);
+        return new ImportShard(report, false, NO_SLOTS);
+    }
+
+    private static ImportShard cutOver(boolean isSettled) {
+        var report = new SourceReport(Stage.CUT_OVER, isSettled, "", Link.NONE, "", 0, Cutover.NONE, "", "", "done");
+        return new ImportShard(report, false, NO_SLOTS);
+    }
+
+    /// Plans after a survey of that kind, and stores the status.
+    private ImportPlan after(Kind kind) {
+        return step(Optional.of(new SourceSurvey(kind, nodes, failures, unsavedNodes)));
+    }
+
+    private ImportPlan step(Optional<SourceSurvey> survey) {
+        ImportPlan plan = ImportPlanner.plan(new ImportView(
+                DesiredSource.of(spec, annotations, _ -> new SourceAccess.Known("", "")),
+                stored,
+                survey,
+                shards,
+                Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
+                slots,
+                Master::host));
+        stored = plan.status();
+        return plan;
+    }
+
+    private void request(String how) {
+        annotations.put(DesiredSource.CUTOVER, how);
+    }
+
+    private void beginSafely() {
+        request("safe");
+        assertThat(after(Kind.READ).survey()).contains(Kind.CHECK);
+        assertThat(after(Kind.CHECK).survey()).contains(Kind.CLOSE);
+    }
+
+    private void assertNoCutoverBegins(SourceState state, String message) {
+        request("safe");
+        ImportPlan plan = after(Kind.CHECK);
+        assertThat(plan.state()).isEqualTo(state);
+        assertThat(plan.message()).contains(message);
+        assertThat(plan.survey()).contains(Kind.READ);
+        assertThat(plan.mayAssign()).isFalse();
+        assertThat(stored.cutover()).isEmpty();
+    }
+
+    private static String refusal(ImportPlan plan) {
+        return plan.withdrawal().orElseThrow().event().orElseThrow().message();
+    }
+
+    @BeforeEach
+    void discover() {
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.CONNECTING);
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.FOLLOWING);
+    }
+
+    @Test
+    void the_shards_get_the_masters_in_the_order_of_their_slots() {
+        assertThat(stored.masters()).containsExactly(new Master("a", "a", 6379, LOW), new Master("b", "b", 6379, HIGH));
+    }
+
+    @Test
+    void no_shard_serves_until_all_nodes_are_closed_and_all_shards_have_committed_their_cut_over() {
+        beginSafely();
+        assertThat(after(Kind.CHECK).orders()).isEmpty();
+        failures = List.of("c is down");
+        assertThat(after(Kind.CLOSE).orders()).isEmpty();
+        assertThat(after(Kind.CLOSE).message()).contains("may refuse writes already", "c is down");
+        failures = List.of();
+        unsavedNodes = 2;
+        assertThat(after(Kind.CLOSE).orders()).isEqualTo(Map.of(0, SAFE, 1, SAFE));
+
+        shards.putAll(Map.of(0, cutOver(true), 1, cutOver(false)));
+        assertThat(after(Kind.CLOSE).mayAssign()).isFalse();
+        shards.put(1, cutOver(true));
+        assertThat(after(Kind.CLOSE).mayAssign()).isTrue();
+        assertThat(after(Kind.CLOSE).withdrawal()).isEmpty();
+
+        slots = ImportView.Slots.SERVED;
+        assertThat(after(Kind.CLOSE).withdrawal().orElseThrow().event()).isEmpty();
+        ImportPlan afterRestart = step(Optional.empty());
+        assertThat(afterRestart.message()).contains("no write was lost", "CONFIG REWRITE failed on 2");
+        assertThat(afterRestart.survey()).isEmpty();
+        assertThat(stored.masters()).isEmpty();
+    }
+
+    @Test
+    void a_restarted_operator_closes_the_source_again_before_it_continues() {
+        beginSafely();
+        shards.put(0, cutOver(true));
+        assertThat(step(Optional.empty()).orders()).isEmpty();
+        assertThat(step(Optional.empty()).survey()).contains(Kind.CLOSE);
+        assertThat(after(Kind.CLOSE).orders()).isEqualTo(Map.of(1, SAFE));
+    }
+
+    @Test
+    void after_a_failover_during_the_closing_the_shard_must_follow_the_new_master_first() {
+        beginSafely();
+        nodes = List.of(node("a", "-", 1), B, node("c", LOW, 3));
+        assertThat(after(Kind.CLOSE).orders()).isEmpty();
+        shards.put(0, following("c"));
+        assertThat(after(Kind.CLOSE).orders()).containsOnlyKeys(0, 1);
+    }
+
+    @Test
+    void of_two_masters_for_the_same_slots_the_later_one_is_followed() {
+        nodes = List.of(A, B, node("c", LOW, 3));
+        assertNoCutoverBegins(SourceState.FAILING, "claim the same slots");
+        assertThat(stored.masters()).extracting(Master::host).containsExactly("c", "b");
+    }
+
+    @Test
+    void an_unreachable_master_keeps_its_shard() {
+        nodes = List.of(B);
+        failures = List.of("a is down");
+        assertNoCutoverBegins(SourceState.FAILING, "7901 slots of the source have no reachable master: a is down");
+        assertThat(stored.masters()).hasSize(2);
+    }
+
+    @Test
+    void resharding_the_source_stops_the_import_until_the_slots_are_back() {
+        nodes = List.of(B, new SourceNode("a", A.address(), true, 1, A.slots(), true));
+        assertNoCutoverBegins(SourceState.FAILING, "A slot is migrating on a:6379");
+        nodes = List.of(node("a", "0-8000", 3), node("b", "8001-16383", 2));
+        assertNoCutoverBegins(SourceState.DIVERGED, "The slots of a:6379 have changed");
+        nodes = List.of(A, B);
+        beginSafely();
+    }
+
+    @Test
+    void the_source_stays_open_while_any_shard_could_not_finish() {
+        shards.put(1, shard("b", Link.SYNC, 0, Cutover.NONE));
+        assertNoCutoverBegins(SourceState.COPYING, "Shard 1");
+        shards.put(1, shard("b", Link.UP, 5, Cutover.NONE));
+        assertNoCutoverBegins(SourceState.CUTTING_OVER, "catch up");
+        shards.put(1, new ImportShard(following("b").report(), false, SlotRanges.parse("5")));
+        assertNoCutoverBegins(SourceState.FAILING, "keys in slots that it does not own");
+        shards.remove(1);
+        assertNoCutoverBegins(SourceState.CONNECTING, "Shard 1 has no master");
+    }
+
+    @Test
+    void a_replica_that_cannot_be_closed_fails_a_safe_cut_over_but_not_an_unfenced_one() {
+        failures = List.of("c is down");
+        request("safe");
+        assertThat(refusal(after(Kind.CHECK))).contains("c is down", "CLUSTER FORGET");
+        request("unfenced");
+        assertThat(after(Kind.READ).survey()).contains(Kind.REREAD);
+        assertThat(after(Kind.READ).orders()).isEmpty();
+        assertThat(after(Kind.REREAD).orders()).containsEntry(0, List.of("CUTOVER", "unfenced"));
+    }
+
+    @Test
+    void a_shard_that_cut_over_in_a_cancelled_attempt_must_sync_again() {
+        beginSafely();
+        shards.putAll(Map.of(0, cutOver(true), 1, shard("b", Link.UP, 0, Cutover.FENCING)));
+        annotations.clear();
+        assertThat(after(Kind.CLOSE).orders()).isEqualTo(Map.of(1, List.of("CUTOVER", "cancel")));
+        shards.put(1, following("b"));
+        assertNoCutoverBegins(SourceState.DIVERGED, "replace-data=" + stored.dataName());
+
+        annotations.put(DesiredSource.REPLACE_DATA, "guessed");
+        assertThat(refusal(after(Kind.READ))).contains("got 'guessed'");
+        annotations.put(DesiredSource.REPLACE_DATA, String.valueOf(stored.dataName()));
+        assertThat(after(Kind.READ).orders()).isEqualTo(Map.of(0, List.of("REPLACE", "done")));
+    }
+
+    @Test
+    void an_unfenced_cut_over_cannot_end_as_a_safe_one() {
+        request("unfenced");
+        after(Kind.READ);
+        shards.put(0, cutOver(true));
+        request("safe");
+        after(Kind.REREAD);
+        assertNoCutoverBegins(SourceState.DIVERGED, "Shard 0 stopped following");
+    }
+
+    @Test
+    void without_a_source_only_force_with_the_name_of_the_data_opens_the_set() {
+        spec = null;
+        assertNoCutoverBegins(SourceState.DETACHED, "cutover=force:" + stored.dataName());
+        request("force:guessed");
+        assertThat(refusal(step(Optional.empty()))).contains("got 'force:guessed'");
+        request("force:" + stored.dataName());
+        step(Optional.empty());
+        shards.put(0, cutOver(true));
+        assertThat(step(Optional.empty()).orders()).isEqualTo(Map.of(1, List.of("FORCE", "of-b")));
+    }
+
+    @Test
+    void a_set_that_has_or_may_have_slots_begins_no_import() {
+        stored = ClusterSourceStatus.EMPTY;
+        shards.remove(0);
+        assertThat(after(Kind.READ).status().masters()).isEmpty();
+        slots = ImportView.Slots.ASSIGNED;
+        assertThat(after(Kind.READ).state()).isEqualTo(SourceState.HOLDS_DATA);
+        assertThat(after(Kind.READ).mayAssign()).isTrue();
+    }
+
+    @Test
+    void a_source_with_too_many_masters_is_refused() {
+        stored = ClusterSourceStatus.EMPTY;
+        SlotLayout layout = SlotLayout.even(65);
+        nodes = IntStream.range(0, 65)
+                .mapToObj(index -> node("m" + index, layout.slotsOf(index).toString(), index))
+                .toList();
+        assertNoCutoverBegins(SourceState.FAILING, "65 masters");
+        assertThat(stored.masters()).isEmpty();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.operator.clusterimport;
+
+import org.jspecify.annotations.NullMarked;

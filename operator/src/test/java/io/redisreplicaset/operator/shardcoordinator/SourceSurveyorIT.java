@@ -1,0 +1,101 @@
+package io.redisreplicaset.operator.shardcoordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.RealRedis;
+import io.redisreplicaset.operator.RealRedisCluster;
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.clusterimport.SourceSurvey;
+import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.tls.TestCertificates;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Surveys a real Redis Cluster that requires a client certificate and an ACL user.
+final class SourceSurveyorIT {
+    private static final String NAME = "redis.example.com";
+    private static final String USER = "ACL SETUSER importer on >secret +info +config|set +config|rewrite +cluster|nodes";
+
+    private final RealRedisCluster cluster = new RealRedisCluster();
+    private final Map<String, String> files = new TestCertificates(Instant.now()).issue(NAME).files();
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void it_closes_every_node_of_the_right_cluster_and_names_what_fails(@TempDir Path directory) throws IOException {
+        cluster.start(directory, files);
+        for (RealRedis node : cluster.nodes()) {
+            node.ask(USER.split(" ", -1));
+        }
+        SourceAccess.Known access = access(NAME, "secret");
+        int port = RealRedisCluster.tlsPort(cluster.first());
+        Master first = new Master(RealRedisCluster.id(cluster.first()), "127.0.0.1", port, "0");
+        Master stranger = new Master("0".repeat(40), "127.0.0.1", port, "0");
+
+        awaitFailure(Kind.CLOSE, access("other.example.com", "secret"), first, "No subject alternative DNS name");
+        awaitFailure(Kind.CLOSE, access(NAME, "wrong"), first, "AUTH failed with WRONGPASS");
+        awaitFailure(Kind.CLOSE, access, stranger, "is not in the cluster that the import began with");
+        cluster.second().ask("ACL", "SETUSER", "importer", "-config|set");
+        awaitFailure(Kind.CHECK, access, first, "CONFIG failed with NOPERM");
+        assertFences("0");
+
+        cluster.second().ask("ACL", "SETUSER", "importer", "+config|set", "-config|rewrite");
+        SourceSurvey closed = awaitSurvey(Kind.CLOSE, access, first, survey -> survey.failures().isEmpty());
+        assertThat(closed.nodes())
+                .extracting(node -> node.slots().toString())
+                .containsExactlyInAnyOrder(RealRedisCluster.FIRST_SLOTS, RealRedisCluster.SECOND_SLOTS, "-");
+        assertThat(closed.unsavedNodes()).isOne();
+        assertFences("1000000");
+
+        String named = RealRedisCluster.id(cluster.replica());
+        cluster.replica().kill();
+        assertThat(awaitSurvey(Kind.READ, access, first, survey -> survey.nodes().size() == 2).failures())
+                .singleElement()
+                .asString()
+                .contains(named);
+    }
+
+    private SourceAccess.Known access(String serverName, String password) {
+        SourceSpec spec = new SourceSpec(
+                "127.0.0.1",
+                RealRedisCluster.tlsPort(cluster.replica()),
+                "importer",
+                new AuthSpec.SecretRef("login", "password"),
+                new SourceSpec.Tls("tls", "tls", serverName));
+        return (SourceAccess.Known) SourceAccess.of(
+                spec, (_, key) -> Optional.of(new SourceAccess.Entry(files.getOrDefault(key, password), "1")));
+    }
+
+    private static void awaitFailure(Kind kind, SourceAccess.Known access, Master master, String part) {
+        awaitSurvey(kind, access, master, survey -> survey.failures().toString().contains(part));
+    }
+
+    /// Repeats the survey, because a request may time out on a busy machine.
+    private static SourceSurvey awaitSurvey(
+            Kind kind, SourceAccess.Known access, Master master, Predicate<SourceSurvey> isExpected) {
+        return await().atMost(Duration.ofMinutes(1))
+                .until(() -> SourceSurveyor.survey(kind, access, List.of(master), List.of()), isExpected);
+    }
+
+    private void assertFences(String value) throws IOException {
+        for (RealRedis node : cluster.nodes()) {
+            assertThat(node.ask("CONFIG", "GET", "min-replicas-to-write")).endsWith(" " + value);
+        }
+    }
+}
