@@ -119,7 +119,8 @@ class Client:
             self._record(f"error {[reply for reply in replies if not reply.isdigit()][:1]}")
 
     def _run_benchmark(self) -> None:
-        succeeded, lines = self.endpoint.run_tool("redis-benchmark", "--cluster", "-q", "-t", "set,get", "-n", "1000")
+        # With the default of 50 connections, the TLS handshakes of each run would starve the other clients.
+        succeeded, lines = self.endpoint.run_tool("redis-benchmark", *"--cluster -q -t set,get -n 1000 -c 8".split())
         if succeeded:
             self.results.successes += 1
             self.streak += KEYS
