@@ -33,9 +33,12 @@ record FakeTransfers(KubernetesClient client, String namespace, Path directory) 
             return true;
         }
         List<ContainerStatus> before = pod.getStatus().getInitContainerStatuses();
-        ContainerStatus end = before.isEmpty()
-                ? run(pod.getSpec(), pod.getSpec().getInitContainers().getFirst(), disk)
-                : before.getFirst();
+        if (!before.isEmpty()) {
+            // Writing this status again could put it on a new pod of the same name.
+            return before.getFirst().getReady();
+        }
+        ContainerStatus end =
+                run(pod.getSpec(), pod.getSpec().getInitContainers().getFirst(), disk);
         client.resource(pod)
                 .editStatus(now -> now.edit()
                         .editStatus()
