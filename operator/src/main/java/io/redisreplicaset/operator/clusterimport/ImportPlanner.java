@@ -47,14 +47,24 @@ public final class ImportPlanner {
         if (isOver) {
             return over();
         }
-        boolean haveAllCutOver = !stored.cutover().isEmpty()
-                && view.allFollowers(shard -> shard.isCutOver() && shard.report().isSettled());
+        boolean haveAllCutOver = !stored.cutover().isEmpty() && view.allFollowers(this::hasFinished);
         if (haveAllCutOver || view.slots() == ImportView.Slots.ASSIGNED) {
             return cuttingOver(stored.cutover(), "All shards have cut over, and are getting their slots")
                     .assigning();
         }
         ImportPlan plan = view.desired().cutover().map(this::requested).orElseGet(this::following);
         return view.desired().replaceData().map(name -> replace(plan, name)).orElse(plan);
+    }
+
+    private boolean hasFinished(ImportShard shard) {
+        return (shard.isCutOver() && shard.report().isSettled())
+                || (hasLeftImport(shard) && stored.cutover().startsWith(DesiredSource.FORCE));
+    }
+
+    /// Without `spec.source`, a shard clears its import state as soon as it has cut over, or if it has no data yet.
+    /// The two look alike afterwards, so only a forced cut-over accepts such a shard.
+    private boolean hasLeftImport(ImportShard shard) {
+        return view.desired().source().isEmpty() && shard.report().stage() == SourceReport.Stage.NONE;
     }
 
     private ImportPlan following() {
@@ -86,7 +96,7 @@ public final class ImportPlanner {
             return how.startsWith(DesiredSource.FORCE) ? force() : proceed(how);
         }
         if (view.dataName().filter(name -> how.equals(DesiredSource.FORCE + name)).isPresent()) {
-            return view.allFollowers(shard -> shard.isImporting() || shard.isCutOver())
+            return view.allFollowers(shard -> shard.isImporting() || shard.isCutOver() || hasLeftImport(shard))
                     ? begin(how)
                     : refuse(following(), "not every shard has begun to import");
         }

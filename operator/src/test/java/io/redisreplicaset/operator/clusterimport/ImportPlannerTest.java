@@ -34,6 +34,7 @@ final class ImportPlannerTest {
     private static final SourceNode B = node("b", HIGH, 2);
     private static final SlotRanges NO_SLOTS = SlotRanges.parse("-");
     private static final List<String> SAFE = List.of("CUTOVER", "safe");
+    private static final ImportShard WITHOUT_IMPORT = new ImportShard(SourceReport.NONE, false, NO_SLOTS);
 
     private final Map<String, String> annotations = new HashMap<>();
     private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
@@ -242,6 +243,21 @@ final class ImportPlannerTest {
         step(Optional.empty());
         shards.put(0, cutOver(true));
         assertThat(step(Optional.empty()).orders()).isEqualTo(Map.of(1, List.of("FORCE", "of-b")));
+        shards.put(0, WITHOUT_IMPORT);
+        assertThat(step(Optional.empty()).mayAssign()).isFalse();
+        shards.put(1, WITHOUT_IMPORT);
+        assertThat(step(Optional.empty()).mayAssign()).isTrue();
+    }
+
+    @Test
+    void force_finishes_a_safe_cut_over_during_which_the_source_was_removed() {
+        beginSafely();
+        spec = null;
+        shards.putAll(Map.of(0, WITHOUT_IMPORT, 1, cutOver(true)));
+        assertThat(step(Optional.empty()).mayAssign()).isFalse();
+        request("force:" + stored.dataName());
+        assertThat(step(Optional.empty()).withdrawal()).isEmpty();
+        assertThat(step(Optional.empty()).mayAssign()).isTrue();
     }
 
     @Test
