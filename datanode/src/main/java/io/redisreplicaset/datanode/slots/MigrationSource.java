@@ -116,7 +116,8 @@ final class MigrationSource {
     private void sendOutcome(Migration migration, long nowNanos) {
         if (state.record().has(SlotRecord.Stage.GIVEN, migration)) {
             announce(nowNanos);
-        } else if (state.committed().isPresent() && state.epoch() >= migration.id().epoch()) {
+        } else if (state.committed().isPresent()
+                && state.epoch() >= migration.id().epoch()) {
             state.send(SlotMessage.Kind.ABORT, migration);
         }
     }

@@ -120,7 +120,8 @@ public final class SlotMaster {
     private void dispatch(SlotMessage message, long nowNanos) {
         Migration migration = message.migration();
         switch (message.kind()) {
-            case BEGIN -> target.onBegin(migration, message.neededBytes(), outgoing().isPresent());
+            case BEGIN ->
+                target.onBegin(migration, message.neededBytes(), outgoing().isPresent());
             case ACCEPT -> source.onAccept(migration, nowNanos);
             case REFUSE -> source.fail(migration, message.failure());
             case END -> target.onEnd(migration);

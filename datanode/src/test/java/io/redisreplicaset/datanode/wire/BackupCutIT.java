@@ -62,7 +62,8 @@ final class BackupCutIT {
 
     private static void holdAndRelease(Wire job) {
         await().atMost(TIMEOUT)
-                .until(() -> !cut(job, "HOLD").startsWith("-") && cut(job, "RELEASE").equals("OK"));
+                .until(() ->
+                        !cut(job, "HOLD").startsWith("-") && cut(job, "RELEASE").equals("OK"));
     }
 
     private static Wire job(Member node) {

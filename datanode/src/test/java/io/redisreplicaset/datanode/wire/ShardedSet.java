@@ -118,7 +118,8 @@ final class ShardedSet implements AutoCloseable {
         List<String> lines = new ArrayList<>(List.of("slots " + owners));
         lines.add("password " + Base64.getEncoder().encodeToString(Ascii.bytes(LINK_PASSWORD)));
         masters.forEach((shard, master) -> {
-            lines.add("shard %d %040d 127.0.0.1 %d - %s".formatted(shard, shard, master.port(), master.status("epoch")));
+            lines.add(
+                    "shard %d %040d 127.0.0.1 %d - %s".formatted(shard, shard, master.port(), master.status("epoch")));
             for (Member node : nodes(shard)) {
                 String role = node.equals(master) ? "master" : "replica";
                 lines.add("%s %d %s 127.0.0.1 %d".formatted(role, shard, nodeId.apply(node), node.port()));

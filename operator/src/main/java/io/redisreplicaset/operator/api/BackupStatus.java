@@ -107,7 +107,18 @@ public record BackupStatus(
                 Absent.orEmpty(why, SetCondition.MAX_MESSAGE_CHARS),
                 phaseSince().filter(_ -> next == phase).orElse(now.truncatedTo(ChronoUnit.SECONDS)));
         return new BackupStatus(
-                next, why, attempts, startedAt, setUid, node, store, path, bytes, sha256, List.of(completed), shardNodes);
+                next,
+                why,
+                attempts,
+                startedAt,
+                setUid,
+                node,
+                store,
+                path,
+                bytes,
+                sha256,
+                List.of(completed),
+                shardNodes);
     }
 
     public BackupStatus withNextAttempt(String ofSetUid, String fromNode, BackupStore to, Instant now) {
@@ -124,6 +135,17 @@ public record BackupStatus(
 
     public BackupStatus withFile(String itsPath, long itsBytes, String itsSha256) {
         return new BackupStatus(
-                phase, message, attempts, startedAt, setUid, node, store, itsPath, itsBytes, itsSha256, conditions, shardNodes);
+                phase,
+                message,
+                attempts,
+                startedAt,
+                setUid,
+                node,
+                store,
+                itsPath,
+                itsBytes,
+                itsSha256,
+                conditions,
+                shardNodes);
     }
 }

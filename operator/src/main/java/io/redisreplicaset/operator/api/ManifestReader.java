@@ -35,8 +35,9 @@ final class ManifestReader {
 
     /// A file's only object is returned whatever its kind, so that validation names the wrong fields.
     private static JsonNode onlySet(List<JsonNode> objects) throws ManifestException {
-        List<JsonNode> sets =
-                objects.stream().filter(object -> kind(object).equals(KIND) || isSharded(object)).toList();
+        List<JsonNode> sets = objects.stream()
+                .filter(object -> kind(object).equals(KIND) || isSharded(object))
+                .toList();
         List<JsonNode> candidates = sets.isEmpty() ? objects : sets;
         if (candidates.size() == 1 && candidates.getFirst().isObject()) {
             return candidates.getFirst();

@@ -36,7 +36,8 @@ public final class ShardedSetRules {
         }
         String adopt = spec.adopt();
         if (adopt != null
-                && (!SetName.isValid(adopt) || adopt.replaceFirst("-s[0-9]+$", "").equals(name))) {
+                && (!SetName.isValid(adopt)
+                        || adopt.replaceFirst("-s[0-9]+$", "").equals(name))) {
             problems.add(new Problem("spec.adopt", "a name other than those of this set and its shards", adopt));
         }
         problems.addAll(SpecRules.sourceProblems(spec));

@@ -89,7 +89,10 @@ public final class SpecRules {
         SpecRules rules = new SpecRules();
         new SourceRules(rules).check(spec.source());
         if (spec.source() != null && (spec.adopt() != null || spec.bootstrap() != null)) {
-            rules.problem("spec.source", "no value (only an empty set imports a cluster)", spec.source().host());
+            rules.problem(
+                    "spec.source",
+                    "no value (only an empty set imports a cluster)",
+                    spec.source().host());
         }
         return List.copyOf(rules.problems);
     }

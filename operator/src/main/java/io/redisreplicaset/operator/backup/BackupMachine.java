@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 /// @param set the set named in the backup's spec, if it exists
 /// @param shards for a sharded set, the existing replica sets of its [ShardedBackups#members], in that order
 public record BackupMachine(
-        RedisReplicaSetBackup backup, Optional<? extends BackupSubject> set, List<RedisReplicaSet> shards, Instant now) {
+        RedisReplicaSetBackup backup,
+        Optional<? extends BackupSubject> set,
+        List<RedisReplicaSet> shards,
+        Instant now) {
     static final int MAX_ATTEMPTS = 3;
 
     /// The retry delay, long enough for a failover to finish.

@@ -39,7 +39,8 @@ record ImportProgress(SourceState state, String message) {
             all.add(connecting("Reading the source's masters and slots"));
         }
         view.followers()
-                .forEach((index, shard) -> ofShard(view, "Shard " + index, shard, source.masters().get(index))
+                .forEach((index, shard) -> ofShard(
+                                view, "Shard " + index, shard, source.masters().get(index))
                         .ifPresent(all::add));
         return all.stream().min(Comparator.comparingInt(each -> MOST_URGENT_FIRST.indexOf(each.state)));
     }

@@ -18,6 +18,8 @@ public record ImportShard(SourceReport report, boolean holdsData, SlotRanges pop
 
     /// Whether the shard may need the user's approval to drop its data before it can follow again.
     boolean isStuck() {
-        return holdsData || report.link() == SourceReport.Link.DIVERGED || !report.error().isEmpty();
+        return holdsData
+                || report.link() == SourceReport.Link.DIVERGED
+                || !report.error().isEmpty();
     }
 }

@@ -16,7 +16,8 @@ record SourceMasters(List<Master> masters, Optional<ImportProgress> problem) {
     static SourceMasters of(List<Master> known, SourceSurvey survey) {
         List<SourceNode> owners = survey.nodes().stream()
                 .filter(node -> !node.slots().isEmpty())
-                .sorted(Comparator.comparingInt(node -> node.slots().ranges().getFirst().first()))
+                .sorted(Comparator.comparingInt(
+                        node -> node.slots().ranges().getFirst().first()))
                 .toList();
         Optional<ImportProgress> problem = migrating(survey)
                 .or(() -> known.isEmpty() ? tooMany(owners) : resharded(known, owners))
@@ -24,7 +25,8 @@ record SourceMasters(List<Master> masters, Optional<ImportProgress> problem) {
         if (known.isEmpty() && problem.isEmpty()) {
             return new SourceMasters(owners.stream().map(SourceMasters::master).toList(), problem);
         }
-        return new SourceMasters(known.stream().map(last -> successor(last, owners)).toList(), problem);
+        return new SourceMasters(
+                known.stream().map(last -> successor(last, owners)).toList(), problem);
     }
 
     /// During a failover two nodes may claim the same slots. Redis Cluster keeps the one with the higher epoch.
@@ -41,7 +43,11 @@ record SourceMasters(List<Master> masters, Optional<ImportProgress> problem) {
     }
 
     private static Master master(SourceNode node) {
-        return new Master(node.id(), node.address().host(), node.address().port(), node.slots().toString());
+        return new Master(
+                node.id(),
+                node.address().host(),
+                node.address().port(),
+                node.slots().toString());
     }
 
     private static Optional<ImportProgress> migrating(SourceSurvey survey) {

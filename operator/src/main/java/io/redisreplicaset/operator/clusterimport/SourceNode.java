@@ -25,7 +25,8 @@ public record SourceNode(
     ///
     /// @throws IllegalArgumentException if the reply is malformed or too long
     public static List<SourceNode> parseAll(String reply) {
-        List<SourceNode> nodes = reply.lines().flatMap(line -> parse(line).stream()).toList();
+        List<SourceNode> nodes =
+                reply.lines().flatMap(line -> parse(line).stream()).toList();
         if (nodes.size() > MAX_NODES) {
             throw new IllegalArgumentException(
                     "CLUSTER NODES: expected at most " + MAX_NODES + " nodes, got " + nodes.size());

@@ -123,6 +123,7 @@ public final class Names {
 
     /// The DNS name of the master's Service.
     public static String masterHost(RedisReplicaSet set) {
-        return masterService(set.getMetadata().getName()) + "." + set.getMetadata().getNamespace() + ".svc";
+        return masterService(set.getMetadata().getName()) + "."
+                + set.getMetadata().getNamespace() + ".svc";
     }
 }

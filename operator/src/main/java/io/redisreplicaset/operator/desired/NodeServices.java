@@ -55,7 +55,8 @@ public final class NodeServices {
         ServiceTemplate template = set.getSpec().services().allNodes();
         Stream<Service> allNodes = template == null ? Stream.empty() : Stream.of(allNodes(set, template));
         Stream<Service> aliases = Names.masterAliases(set).stream().map(alias -> alias(set, alias));
-        return withFamilies(set.getSpec().services(), Stream.concat(allNodes, aliases).toList());
+        return withFamilies(
+                set.getSpec().services(), Stream.concat(allNodes, aliases).toList());
     }
 
     /// Builds the entry Service of a sharded set. It routes to the ready masters, any of which has the slot map.

@@ -21,8 +21,7 @@ import java.util.function.BiPredicate;
 /// A template reaches one shard at a time, and the next only when every updated shard is healthy again. A bad
 /// template therefore stops at the first shard. `paused`, `hibernated` and `source` reach all shards at once.
 public final class ShardRollout {
-    private static final Set<ConditionType> MUST_NOT_FAIL =
-            Set.of(ConditionType.READY, ConditionType.CONFIG_APPLIED);
+    private static final Set<ConditionType> MUST_NOT_FAIL = Set.of(ConditionType.READY, ConditionType.CONFIG_APPLIED);
 
     private ShardRollout() {}
 
@@ -58,7 +57,8 @@ public final class ShardRollout {
     /// Returns the indexes of the shards whose spec differs from the template, in ascending order.
     public static List<Integer> outdated(RedisShardedSet parent, Map<Integer, RedisReplicaSet> shards) {
         return indexes(
-                shards, (index, shard) -> !ShardSets.set(parent, index).getSpec().equals(shard.getSpec()));
+                shards,
+                (index, shard) -> !ShardSets.set(parent, index).getSpec().equals(shard.getSpec()));
     }
 
     /// Whether a shard has fully applied its own spec and is healthy.

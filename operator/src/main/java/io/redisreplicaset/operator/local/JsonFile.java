@@ -31,7 +31,7 @@ final class JsonFile<T> {
     /// Loads the file, or creates it with the value `fresh`.
     ///
     /// @param isNew whether no node has run in this directory yet
-    /// @param isComplete validates the value, so that missing or invalid fields fail at startup and not on first use
+    /// @param isComplete validates the value, so that missing or invalid fields fail at startup
     /// @throws LocalRunException if the file is unreadable or has been lost; nothing is overwritten in that case
     T load(Class<T> type, T fresh, boolean isNew, Predicate<T> isComplete) throws LocalRunException {
         if (!isNew && !Files.exists(file)) {

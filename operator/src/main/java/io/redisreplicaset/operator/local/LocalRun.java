@@ -37,8 +37,8 @@ final class LocalRun {
             new LocalPorts(options).check();
             SpecFile file = new SpecFile(options.file(), display::printLine);
             HasMetadata first = file.first();
-            try (LocalDirectory directory =
-                            LocalDirectory.open(options.directory(), first.getMetadata().getName());
+            try (LocalDirectory directory = LocalDirectory.open(
+                            options.directory(), first.getMetadata().getName());
                     LocalWorkload workload = open(first, directory);
                     PageServer page = LocalPage.open(options, clock)) {
                 run(file, workload, page);

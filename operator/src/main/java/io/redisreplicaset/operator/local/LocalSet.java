@@ -456,7 +456,10 @@ final class LocalSet implements SetRuntime {
     private long memoryOfNode() {
         long machine =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        return machine / MEMORY_PART / owner.setCount().getAsInt() / Math.max(1, set.getSpec().replicas());
+        return machine
+                / MEMORY_PART
+                / owner.setCount().getAsInt()
+                / Math.max(1, set.getSpec().replicas());
     }
 
     @Override

@@ -51,7 +51,8 @@ final class LocalShard implements AutoCloseable {
     /// shard's name and a dot: `catalog-s1.redisreplicaset.io/switchover-to`.
     static Map<String, String> annotations(RedisShardedSet parent, int index) {
         String prefix = ShardSets.name(parent, index) + ".";
-        Map<String, String> all = Objects.requireNonNullElse(parent.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> all =
+                Objects.requireNonNullElse(parent.getMetadata().getAnnotations(), Map.of());
         Map<String, String> own = new HashMap<>();
         all.forEach((key, value) -> {
             if (key.startsWith(prefix)) {
@@ -89,7 +90,8 @@ final class LocalShard implements AutoCloseable {
 
     /// Stops and closes the shard in the background, and then runs `whenClosed`.
     void delete(Runnable whenClosed) {
-        edit(set -> set.getMetadata().setDeletionTimestamp(context.clock().instant().toString()));
+        edit(set ->
+                set.getMetadata().setDeletionTimestamp(context.clock().instant().toString()));
         deletion = Thread.ofVirtual().name("delete-shard-" + index).start(() -> {
             try {
                 workload.stopReconciling();

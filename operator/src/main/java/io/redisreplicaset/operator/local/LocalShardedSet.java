@@ -71,10 +71,13 @@ final class LocalShardedSet implements ShardedSetRuntime {
 
     private LocalShard open(int index) throws LocalRunException, InterruptedException {
         String name = ShardSets.name(set, index);
-        Consumer<Action.Emit> events = event -> context.display()
-                .event(event.message().contains(name) ? event : withPrefix(name, event));
+        Consumer<Action.Emit> events =
+                event -> context.display().event(event.message().contains(name) ? event : withPrefix(name, event));
         return LocalShard.open(
-                context, resource(), index, new LocalSet.Owner(events, wake, () -> set.getSpec().shards()));
+                context,
+                resource(),
+                index,
+                new LocalSet.Owner(events, wake, () -> set.getSpec().shards()));
     }
 
     private static Action.Emit withPrefix(String shard, Action.Emit event) {
@@ -175,7 +178,8 @@ final class LocalShardedSet implements ShardedSetRuntime {
         // The manifest keeps the annotation, so saving it again repeats the request.
         if (read.getMetadata().equals(set.getMetadata())) {
             RedisShardedSet next = resource();
-            next.setMetadata(set.getMetadata().edit().removeFromAnnotations(annotation).build());
+            next.setMetadata(
+                    set.getMetadata().edit().removeFromAnnotations(annotation).build());
             set = next;
         }
     }

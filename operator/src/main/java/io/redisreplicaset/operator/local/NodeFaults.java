@@ -43,7 +43,10 @@ final class NodeFaults implements Controls, AutoCloseable {
 
     @Override
     public Panel panel(String node) {
-        return find(node).flatMap(target -> target.supervisor.handle()).map(this::panel).orElse(Panel.NONE);
+        return find(node)
+                .flatMap(target -> target.supervisor.handle())
+                .map(this::panel)
+                .orElse(Panel.NONE);
     }
 
     private Panel panel(ProcessHandle process) {

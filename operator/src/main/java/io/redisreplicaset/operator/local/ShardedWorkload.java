@@ -91,7 +91,8 @@ final class ShardedWorkload implements LocalWorkload {
     @Override
     public List<String> banner(String pageAddress) {
         String name = local.resource().getMetadata().getName();
-        return StartupBanner.ofShardedSet(context.options(), name, context.directory().path(), pageAddress);
+        return StartupBanner.ofShardedSet(
+                context.options(), name, context.directory().path(), pageAddress);
     }
 
     @Override

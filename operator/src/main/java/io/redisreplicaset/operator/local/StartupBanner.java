@@ -32,7 +32,8 @@ final class StartupBanner {
         int port = options.masterPort();
         return List.of(
                 "Sharded set " + name + ": cluster clients connect to port " + port + ". The shards' masters are at "
-                        + options.ofShard(0).masterPort() + ", " + options.ofShard(1).masterPort() + " and so on.",
+                        + options.ofShard(0).masterPort() + ", "
+                        + options.ofShard(1).masterPort() + " and so on.",
                 "Data and logs: " + directory,
                 "",
                 "Open " + page + " to watch the slots, and to kill, freeze or cut off a node.",

@@ -31,7 +31,8 @@ record Selection(List<PageServer.Listed> listed, Optional<DashboardShardedSet> s
                 ? wanted
                 : listed.keySet().stream().findFirst().orElse("");
         Optional<DashboardShardedSet> sharded = Optional.ofNullable(parents.get(id));
-        Optional<String> firstShard = sharded.flatMap(parent -> parent.shardIds().stream().findFirst());
+        Optional<String> firstShard =
+                sharded.flatMap(parent -> parent.shardIds().stream().findFirst());
         return new Selection(
                 List.copyOf(listed.values()),
                 sharded,

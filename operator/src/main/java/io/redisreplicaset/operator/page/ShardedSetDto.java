@@ -29,7 +29,9 @@ record ShardedSetDto(
                 status.phaseReason(),
                 set.entrance(),
                 status.servedSlots(),
-                status.shards().stream().map(each -> shard(set.idOf(each), each)).toList(),
+                status.shards().stream()
+                        .map(each -> shard(set.idOf(each), each))
+                        .toList(),
                 status.migrations(),
                 set.journal().events().stream().map(SetDto::event).toList());
     }

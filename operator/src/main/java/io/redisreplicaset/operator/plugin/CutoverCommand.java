@@ -62,8 +62,7 @@ final class CutoverCommand implements Callable<Integer> {
     private String annotationValue(NamedSet named, ImportingSet set) throws PluginException {
         Phase phase = set.phase();
         if (phase == Phase.PAUSED || phase == Phase.INVALID) {
-            throw new PluginException(
-                    named.name() + " cannot be cut over now: " + set.phaseReason());
+            throw new PluginException(named.name() + " cannot be cut over now: " + set.phaseReason());
         }
         SourceStatus source = set.source();
         if (source == null || source.dataName() == null) {

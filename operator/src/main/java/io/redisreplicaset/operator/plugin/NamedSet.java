@@ -51,7 +51,8 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     Optional<RedisShardedSet> sharded() {
         try {
             var sets = client.resources(RedisShardedSet.class).inNamespace(namespace);
-            return Optional.ofNullable(sets.withName(name).get()).filter(_ -> resource().get() == null);
+            return Optional.ofNullable(sets.withName(name).get())
+                    .filter(_ -> resource().get() == null);
         } catch (KubernetesClientException _) {
             return Optional.empty();
         }
@@ -87,7 +88,9 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
 
     void annotate(Resource<?> target, Map<String, ? extends @Nullable String> annotations) {
         var patch = Map.of("metadata", Map.of("annotations", annotations));
-        target.patch(PatchContext.of(PatchType.JSON_MERGE), client.getKubernetesSerialization().asJson(patch));
+        target.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                client.getKubernetesSerialization().asJson(patch));
     }
 
     <T extends HasMetadata> List<T> labelled(Class<T> kind, Map<String, String> labels) {

@@ -32,7 +32,8 @@ final class StatusCommand implements Callable<Integer> {
         try (NamedSet named = choice.open()) {
             Optional<RedisShardedSet> sharded = named.sharded();
             if (sharded.isPresent()) {
-                ShardedStatusText.lines(sharded.get()).forEach(spec.commandLine().getOut()::println);
+                ShardedStatusText.lines(sharded.get())
+                        .forEach(spec.commandLine().getOut()::println);
                 return 0;
             }
             RedisReplicaSet set = named.read();

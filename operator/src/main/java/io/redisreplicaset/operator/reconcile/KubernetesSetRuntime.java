@@ -145,7 +145,8 @@ final class KubernetesSetRuntime implements SetRuntime {
                 backgroundWrite.apply("replacing or moving pods"));
         this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.pvcs());
         this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
-        this.backups = new BackupScheduleReconciler<>(cluster.env(), cluster.backups().cache());
+        this.backups =
+                new BackupScheduleReconciler<>(cluster.env(), cluster.backups().cache());
         this.restore = new RestoreReconciler(cluster.env(), cluster.pods(), cluster.backups());
         this.secrets = secrets;
         this.profiles = new RuntimeConfigSync(this, secrets, cluster.steadyClock());

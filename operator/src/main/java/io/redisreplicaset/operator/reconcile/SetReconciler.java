@@ -467,7 +467,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// Returns what this controller knows about a shard. Thread-safe.
     public RuntimeShard observeShard(int index, RedisReplicaSet set) {
         Parts here = Objects.requireNonNull(parts, "this controller starts before that of sharded sets");
-        Optional<Address> announced = ShardSets.announcedHost(set, here.children().masterServiceIps(set))
+        Optional<Address> announced = ShardSets.announcedHost(
+                        set, here.children().masterServiceIps(set))
                 .map(host -> new Address(host, NodePorts.REDIS));
         return new RuntimeShard(index, set, announced, Names.masterHost(set), sets.monitor(set));
     }

@@ -80,7 +80,9 @@ final class ClusterImport implements AutoCloseable {
                 stored,
                 desired.source().flatMap(source -> surveys.latest(source.access())),
                 shards,
-                set.view().shardsToRun().stream().filter(index -> !shards.containsKey(index)).toList(),
+                set.view().shardsToRun().stream()
+                        .filter(index -> !shards.containsKey(index))
+                        .toList(),
                 slots(set),
                 master -> spec != null && secrets.access(spec.at(master)) instanceof SourceAccess.Known known
                         ? known.token()
@@ -90,8 +92,9 @@ final class ClusterImport implements AutoCloseable {
     private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {
         SourceStatus status = shard.resource().getStatus().source();
         boolean holdsData = status != null && status.state() == SourceState.HOLDS_DATA;
-        return shard.master().flatMap(master -> set.report(shard)
-                .map(report -> new ImportShard(master.status().source(), holdsData, report.populated())));
+        return shard.master()
+                .flatMap(master -> set.report(shard)
+                        .map(report -> new ImportShard(master.status().source(), holdsData, report.populated())));
     }
 
     private static ImportView.Slots slots(ShardedSetSnapshot set) {
@@ -99,7 +102,8 @@ final class ClusterImport implements AutoCloseable {
         if (set.servedSlots() == SlotRanges.SLOT_COUNT) {
             return ImportView.Slots.SERVED;
         }
-        if (state.layout().isAssigned() || set.reports().anyMatch(report -> report.record().layout().isAssigned())) {
+        if (state.layout().isAssigned()
+                || set.reports().anyMatch(report -> report.record().layout().isAssigned())) {
             return ImportView.Slots.ASSIGNED;
         }
         return state.term() > 0 ? ImportView.Slots.ASSIGNING : ImportView.Slots.UNASSIGNED;
@@ -117,7 +121,9 @@ final class ClusterImport implements AutoCloseable {
         Instant now = set.view().now();
         SourceSpec spec = set.resource().getSpec().source();
         if (spec != null && secrets.access(spec) instanceof SourceAccess.Known access) {
-            plan.survey().ifPresent(kind -> surveys.refresh(kind, access, plan.status().masters(), now));
+            plan.survey()
+                    .ifPresent(
+                            kind -> surveys.refresh(kind, access, plan.status().masters(), now));
         }
         for (RuntimeShard shard : set.shards()) {
             Optional.ofNullable(plan.orders().get(shard.index())).ifPresent(words -> send(shard, words, now));
@@ -145,7 +151,12 @@ final class ClusterImport implements AutoCloseable {
         SetRuntime owner = shard.monitor().orElseThrow().runtime();
         Thread.ofVirtual().name("source-order").start(() -> {
             try {
-                SourceSync.call(owner, master.observed().name(), master.address(), master.status().epoch(), _ -> words);
+                SourceSync.call(
+                        owner,
+                        master.observed().name(),
+                        master.address(),
+                        master.status().epoch(),
+                        _ -> words);
             } catch (IOException unreachable) {
                 // As after a refusal, the master's status shows what is still to be done.
             }

@@ -73,11 +73,14 @@ final class ShardMapBuilder {
 
     /// The recorded master, while its pod is ready. Other shards may reach it although the operator does not.
     private static Optional<ShardMap.Node> silentMaster(ClusterView view) {
-        return view.record().master().map(MasterRecord::node).flatMap(master -> view.observed()
-                .node(master.name())
-                .filter(ObservedNode::isReady)
-                .flatMap(ObservedNode::address)
-                .map(address -> new ShardMap.Node(master.nodeId(), address.host(), address.port())));
+        return view.record()
+                .master()
+                .map(MasterRecord::node)
+                .flatMap(master -> view.observed()
+                        .node(master.name())
+                        .filter(ObservedNode::isReady)
+                        .flatMap(ObservedNode::address)
+                        .map(address -> new ShardMap.Node(master.nodeId(), address.host(), address.port())));
     }
 
     private static boolean servesReads(RuntimeShard.LiveNode node) {
@@ -87,7 +90,8 @@ final class ShardMapBuilder {
     }
 
     private static ShardMap.Node node(RuntimeShard.LiveNode node) {
-        return new ShardMap.Node(node.status().nodeId(), node.address().host(), node.address().port());
+        return new ShardMap.Node(
+                node.status().nodeId(), node.address().host(), node.address().port());
     }
 
     /// Derives the id from the name, so that it survives the re-creation of any resource.

@@ -101,16 +101,19 @@ record ShardedPhase(Phase phase, String reason) {
             case MIGRATING -> found(Phase.SCALING, set.view().slotsToMove() + " slots left; " + waitingFor(set, step));
             case WAITING, SUSPENDED -> updating(set).or(() -> found(Phase.SCALING, waitingFor(set, step)));
             case BALANCED ->
-                updating(set).or(() -> set.shards().stream()
-                        .filter(shard -> shard.index() >= set.view().intent().shards())
-                        .findFirst()
-                        .map(shard -> new ShardedPhase(Phase.SCALING, removal(set, shard))));
+                updating(set)
+                        .or(() -> set.shards().stream()
+                                .filter(shard ->
+                                        shard.index() >= set.view().intent().shards())
+                                .findFirst()
+                                .map(shard -> new ShardedPhase(Phase.SCALING, removal(set, shard))));
         };
     }
 
     private static String removal(ShardedSetSnapshot set, RuntimeShard shard) {
         return set.isDraining(shard)
-                ? shard.name() + " redirects its clients for " + set.drainPeriod().toSeconds() + " s before deletion"
+                ? shard.name() + " redirects its clients for "
+                        + set.drainPeriod().toSeconds() + " s before deletion"
                 : "deleting " + shard.name();
     }
 

@@ -61,7 +61,12 @@ public final class ShardedSetCoordinator implements AutoCloseable {
 
     /// @param wake schedules a reconcile; called from any thread, also during a reconcile
     public ShardedSetCoordinator(ShardedSetRuntime runtime, InstantSource clock, Runnable wake) {
-        this(runtime, clock, wake, SocketSlotChannel::new, task -> Thread.ofVirtual().name("slots").start(task));
+        this(
+                runtime,
+                clock,
+                wake,
+                SocketSlotChannel::new,
+                task -> Thread.ofVirtual().name("slots").start(task));
     }
 
     ShardedSetCoordinator(
@@ -124,7 +129,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     }
 
     private boolean hasFirstAnswers(List<RuntimeShard> shards) {
-        return links.wereAllPolled() && shards.stream().allMatch(shard -> shard.monitor().isPresent());
+        return links.wereAllPolled()
+                && shards.stream().allMatch(shard -> shard.monitor().isPresent());
     }
 
     private Instant advance(ShardedSetSnapshot set) {
@@ -157,7 +163,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
         List<String> failures = new ArrayList<>(lifecycle.reconcile(set, step));
         failures.addAll(links.failures());
         failures.addAll(runtime.failures());
-        ShardedPhase phase = ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
+        ShardedPhase phase =
+                ShardedPhase.of(set, step, failures, map.filter(links::allHave).isPresent());
         RedisShardedSetStatus status = new ShardedStatusReport(set, phase, failures, importing)
                 .status(save.map(ShardingAction.Save::next).orElse(set.view().state()), runtime::conditions);
         if (!mayDefer(set, step, status) && store(set, status, save) && !set.isPaused()) {
@@ -168,7 +175,8 @@ public final class ShardedSetCoordinator implements AutoCloseable {
     }
 
     private static Duration pollInterval(ShardedSetSnapshot set, ShardingStep step) {
-        if (set.isPaused() || set.shards().stream().allMatch(shard -> shard.master().isEmpty())) {
+        if (set.isPaused()
+                || set.shards().stream().allMatch(shard -> shard.master().isEmpty())) {
             return SlotLinks.RESYNC_INTERVAL;
         }
         return switch (step.activity()) {

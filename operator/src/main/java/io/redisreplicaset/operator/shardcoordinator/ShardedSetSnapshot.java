@@ -55,9 +55,9 @@ final class ShardedSetSnapshot {
         for (RuntimeShard shard : shards) {
             observed.put(shard.index(), new ObservedShard(shard.uid(), shard.hasHadMaster(), report(shard)));
         }
-        ShardingIntent intent = ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
-        view = new ShardingView(
-                ClusterImport.withSourceLayout(adjust.apply(intent), resource), state, observed, now);
+        ShardingIntent intent =
+                ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
+        view = new ShardingView(ClusterImport.withSourceLayout(adjust.apply(intent), resource), state, observed, now);
         SlotLayout known = view.layout();
         // The replicas of an adopted set enter cluster mode first, and need a map before any round can run.
         layout = isAdopting && !known.isAssigned() ? intent.initialLayout() : known;
@@ -164,7 +164,9 @@ final class ShardedSetSnapshot {
                 .filter(writes -> writes.open() || writes.paused())
                 .isPresent();
         return report(shard).map(ShardReport::record).stream()
-                .filter(record -> record.isConfirmed() && takesWrites && !reply(shard).mapId().isEmpty())
+                .filter(record -> record.isConfirmed()
+                        && takesWrites
+                        && !reply(shard).mapId().isEmpty())
                 .flatMap(record -> record.layout().slotsOf(shard.index()).ranges().stream());
     }
 

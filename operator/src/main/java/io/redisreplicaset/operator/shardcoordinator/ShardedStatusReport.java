@@ -60,7 +60,8 @@ record ShardedStatusReport(
 
     private List<SetCondition> withSourceLinked(List<SetCondition> conditions) {
         return importing
-                .map(plan -> SourceStatusReport.condition(plan.state(), plan.message(), set.view().now(), generation())
+                .map(plan -> SourceStatusReport.condition(
+                                plan.state(), plan.message(), set.view().now(), generation())
                         .replacedIn(conditions))
                 .orElseGet(() -> conditions.stream()
                         .filter(condition -> condition.type() != ConditionType.SOURCE_LINKED)
@@ -79,13 +80,14 @@ record ShardedStatusReport(
     }
 
     private static Optional<MigrationStatus> migration(ShardReport source) {
-        return source.outgoing().flatMap(outgoing -> stage(source, outgoing)
-                .map(stage -> new MigrationStatus(
-                        outgoing.migration().source(),
-                        outgoing.migration().target(),
-                        outgoing.migration().slots().toString(),
-                        stage,
-                        percent(outgoing))));
+        return source.outgoing()
+                .flatMap(outgoing -> stage(source, outgoing)
+                        .map(stage -> new MigrationStatus(
+                                outgoing.migration().source(),
+                                outgoing.migration().target(),
+                                outgoing.migration().slots().toString(),
+                                stage,
+                                percent(outgoing))));
     }
 
     /// Returns empty once the migration is over. A master keeps reporting its last one.
@@ -156,7 +158,8 @@ record ShardedStatusReport(
     }
 
     private SetCondition condition(ConditionType type, boolean holds, String reason, String message) {
-        return new SetCondition(type, ConditionStatus.of(holds), reason, message, set.view().now(), generation());
+        return new SetCondition(
+                type, ConditionStatus.of(holds), reason, message, set.view().now(), generation());
     }
 
     private long generation() {

@@ -86,7 +86,8 @@ final class SlotLink implements AutoCloseable {
         Optional<String> mapText =
                 map.filter(wanted -> !wanted.id().equals(reply.mapId)).map(ShardMapBuilder.Encoded::text);
         boolean hasNewCommand = command.isPresent() && !command.get().equals(lastCommand);
-        if (!(needsPoll || hasNewCommand || mapText.isPresent()) || clock.instant().isBefore(retryAt)) {
+        if (!(needsPoll || hasNewCommand || mapText.isPresent())
+                || clock.instant().isBefore(retryAt)) {
             return;
         }
         hasDeferredWork = isInFlight;

@@ -25,7 +25,12 @@ final class SlotLinks implements AutoCloseable {
     private record Key(String shardUid, SetRuntime runtime, String node, Address address, String runId) {
         static Key of(RuntimeShard shard, RuntimeShard.LiveNode node) {
             SetRuntime runtime = shard.monitor().orElseThrow().runtime();
-            return new Key(shard.uid(), runtime, node.observed().name(), node.address(), node.status().runId());
+            return new Key(
+                    shard.uid(),
+                    runtime,
+                    node.observed().name(),
+                    node.address(),
+                    node.status().runId());
         }
     }
 

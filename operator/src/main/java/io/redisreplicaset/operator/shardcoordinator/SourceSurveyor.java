@@ -110,8 +110,7 @@ final class SourceSurveyor {
             reached = visitAll(Kind.READ, reached);
         }
         listed.forEach(node -> mentionedById.remove(node.id()));
-        mentionedById.forEach(
-                (id, address) -> fail(id, address, "only some nodes of the source list it"));
+        mentionedById.forEach((id, address) -> fail(id, address, "only some nodes of the source list it"));
         return new SourceSurvey(kind, reached, List.copyOf(failuresById.values()), unsavedNodes.get());
     }
 

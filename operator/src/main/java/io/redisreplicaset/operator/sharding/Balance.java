@@ -16,7 +16,8 @@ final class Balance {
     private final Map<Integer, Integer> surplus = new TreeMap<>();
 
     Balance(SlotLayout layout, List<Integer> remaining) {
-        layout.entries().forEach(entry -> add(entry.claim().shard(), entry.range().size()));
+        layout.entries()
+                .forEach(entry -> add(entry.claim().shard(), entry.range().size()));
         int share = SlotRanges.SLOT_COUNT / remaining.size();
         remaining.forEach(shard -> add(shard, -share));
         List<Integer> withExtraSlot = remaining.stream()

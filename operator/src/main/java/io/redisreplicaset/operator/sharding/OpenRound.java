@@ -59,7 +59,9 @@ final class OpenRound {
         List<Integer> shards =
                 awaited.stream().map(ShardingState.Participant::shard).toList();
         return new ShardingStep(
-                awaited.stream().flatMap(participant -> command(participant).stream()).toList(),
+                awaited.stream()
+                        .flatMap(participant -> command(participant).stream())
+                        .toList(),
                 ShardingStep.Activity.ASSIGNING,
                 REASON + ": waiting for " + ShardSyntax.shards(shards));
     }

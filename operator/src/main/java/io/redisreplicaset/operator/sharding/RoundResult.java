@@ -29,7 +29,8 @@ record RoundResult(long term, List<ShardRecord> records, SlotLayout fallback) {
         Comparator<ShardRecord> preference = Comparator.comparing(
                         (ShardRecord record) -> !record.holds(slot, latest.migration()))
                 .thenComparing(record -> record.shard() != latest.shard())
-                .thenComparing(record -> record.shard() != fallback.claimAt(slot).shard());
+                .thenComparing(
+                        record -> record.shard() != fallback.claimAt(slot).shard());
         int owner = Collections.min(records, preference).shard();
         return new SlotClaim(owner, new SlotClaim.Version(term, 0), latest.migration());
     }

@@ -46,7 +46,8 @@ public record ShardRecord(
             return layout.claimAt(slot).migration().equals(migration);
         }
         return hasCompleteCopy
-                && pending.filter(copy -> copy.id().equals(migration) && copy.slots().contains(slot))
+                && pending.filter(copy ->
+                                copy.id().equals(migration) && copy.slots().contains(slot))
                         .isPresent();
     }
 }

@@ -60,7 +60,9 @@ public final class ShardingMachine {
         }
         for (int index : view.shards().keySet()) {
             Optional<ObservedShard> shard = view.shard(index);
-            if (shard.isPresent() && !view.intent().wants(index) && !state.members().contains(index)) {
+            if (shard.isPresent()
+                    && !view.intent().wants(index)
+                    && !state.members().contains(index)) {
                 return ShardingStep.saving(
                         state.retiring(index, shard.get().uid()),
                         List.of(OpenRound.removal(index)),

@@ -73,7 +73,8 @@ public record ShardingView(
     /// The shards that have had a master and are not retired.
     List<Integer> shardsWithHistory() {
         return shards.keySet().stream()
-                .filter(index -> shard(index).filter(ObservedShard::hasHadMaster).isPresent())
+                .filter(index ->
+                        shard(index).filter(ObservedShard::hasHadMaster).isPresent())
                 .toList();
     }
 
@@ -101,7 +102,9 @@ public record ShardingView(
                         .map(ShardReport::record)
                         .anyMatch(record -> !record.isConfirmed() && owners.contains(record.shard()));
         for (int index : shards.keySet()) {
-            if (shard(index).filter(shard -> shard.hasHadMaster() || mayOmitOwners).isPresent()) {
+            if (shard(index)
+                    .filter(shard -> shard.hasHadMaster() || mayOmitOwners)
+                    .isPresent()) {
                 owners.add(index);
             }
         }

@@ -35,10 +35,26 @@ public final class ShardedSetGauges {
 
     private List<Gauge> register(SetReference id) {
         return List.of(
-                gauge(id, "shards.wanted", "Desired number of shards.", set -> set.getSpec().shards()),
-                gauge(id, "shards.ready", "Shards that are ready.", set -> set.getStatus().readyShards()),
-                gauge(id, "slots.to.move", "Slots that must still migrate.", set -> set.getStatus().slotsToMove()),
-                gauge(id, "migrations", "Slot migrations in progress.", set -> set.getStatus().migrations().size()),
+                gauge(
+                        id,
+                        "shards.wanted",
+                        "Desired number of shards.",
+                        set -> set.getSpec().shards()),
+                gauge(
+                        id,
+                        "shards.ready",
+                        "Shards that are ready.",
+                        set -> set.getStatus().readyShards()),
+                gauge(
+                        id,
+                        "slots.to.move",
+                        "Slots that must still migrate.",
+                        set -> set.getStatus().slotsToMove()),
+                gauge(
+                        id,
+                        "migrations",
+                        "Slot migrations in progress.",
+                        set -> set.getStatus().migrations().size()),
                 gauge(
                         id,
                         "slots.unserved",

@@ -56,9 +56,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
     /// Issues a new key and a certificate for both server and client authentication. The result trusts only this CA.
     Credentials issue(String set, List<String> hosts, Instant now, Duration life, SecureRandom random) {
-        GeneralName[] names = hosts.stream()
-                .map(AlternativeNames::parse)
-                .toArray(GeneralName[]::new);
+        GeneralName[] names = hosts.stream().map(AlternativeNames::parse).toArray(GeneralName[]::new);
         KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
         X500Name issuer =
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());

@@ -129,7 +129,8 @@ record ConsistentCut(List<Connector> connectors, LongSupplier nanoTime, FirstCon
         }
         byte[] manifest = new BackupManifest(entries).text().getBytes(StandardCharsets.UTF_8);
         TransferResult saved = archive.save(path, new ByteArrayInputStream(manifest), manifest.length);
-        long bytes = entries.stream().mapToLong(entry -> entry.content().bytes()).sum();
+        long bytes =
+                entries.stream().mapToLong(entry -> entry.content().bytes()).sum();
         return new TransferResult(bytes, saved.sha256());
     }
 }

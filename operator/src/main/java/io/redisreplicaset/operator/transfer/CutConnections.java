@@ -70,7 +70,8 @@ final class CutConnections implements CutShard {
     public void beginSnapshot() throws IOException, InterruptedException {
         String host = source.node().host();
         if (source.awaitPosition(node, masterPosition).historyEpoch() != masterPosition.historyEpoch()) {
-            throw new IOException(host + " has a later master than " + source.master().host());
+            throw new IOException(
+                    host + " has a later master than " + source.master().host());
         }
         node.send(List.of("SYNC"));
         RespReply reply = node.poll(SNAPSHOT_START_TIMEOUT, BackupSource.REPLY)

@@ -45,7 +45,8 @@ final class RestoreToDisk {
         BackupManifest.Entry entry =
                 archive.manifest(path, sha256).ofShard(shard).orElse(null);
         if (entry != null) {
-            return seed(archive, entry.pathBeside(path), Optional.of(entry.content().sha256()), directory);
+            return seed(
+                    archive, entry.pathBeside(path), Optional.of(entry.content().sha256()), directory);
         }
         requireUnused(directory);
         mark(directory, path);

@@ -32,7 +32,8 @@ final class ShardedApiServerIT {
     static void installCrd() {
         String crd = new CommittedFile("crds/redisshardedsets.redisreplicaset.io.yaml").text();
         SERVER.client().resource(crd).forceConflicts().serverSideApply();
-        await().ignoreExceptions().until(() -> resource("orders", "{shards: 1}").dryRun().create() != null);
+        await().ignoreExceptions()
+                .until(() -> resource("orders", "{shards: 1}").dryRun().create() != null);
     }
 
     @ParameterizedTest
@@ -62,7 +63,8 @@ final class ShardedApiServerIT {
         assertThat(Manifest.read(manifest(name, spec)))
                 .isInstanceOfSatisfying(
                         Manifest.Refused.class,
-                        refused -> assertThat(refused.problems().getFirst().field()).contains(field));
+                        refused -> assertThat(refused.problems().getFirst().field())
+                                .contains(field));
     }
 
     @Test
@@ -71,7 +73,8 @@ final class ShardedApiServerIT {
         var stored = resource(longest, "{shards: 64}").dryRun().create();
         RedisShardedSet read = ((Manifest.Sharded) Manifest.read(manifest(longest, "{shards: 64}"))).set();
 
-        assertThat(new JsonMapper().convertValue(stored, RedisShardedSet.class).getSpec()).isEqualTo(read.getSpec());
+        assertThat(new JsonMapper().convertValue(stored, RedisShardedSet.class).getSpec())
+                .isEqualTo(read.getSpec());
         assertThat(SpecRules.problems(ShardSets.set(read, 63), null)).isEmpty();
     }
 
@@ -91,7 +94,8 @@ final class ShardedApiServerIT {
         String before = "{shards: 1, " + from + "}";
         String after = "{shards: 2, " + to + "}";
         List<Problem> problems = ShardedSetRules.problems(
-                SpecYaml.shardedSet("orders", after), SpecYaml.shardedSet("orders", before).getSpec());
+                SpecYaml.shardedSet("orders", after),
+                SpecYaml.shardedSet("orders", before).getSpec());
         var set = resource("orders", before);
         set.create();
         try {

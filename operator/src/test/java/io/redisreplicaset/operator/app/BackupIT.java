@@ -129,7 +129,8 @@ final class BackupIT {
 
         copy.awaitRunning();
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE"));
+                .untilAsserted(() ->
+                        assertThat(condition(copy, ConditionType.RESTORED)).startsWith("TRUE"));
     }
 
     private String fill() {

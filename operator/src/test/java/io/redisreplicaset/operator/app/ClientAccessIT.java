@@ -41,7 +41,8 @@ final class ClientAccessIT {
             set.awaitRunning();
             assertThat(anonymously("cache-0", "SET", "key", "kept")).isEqualTo("OK");
             await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-0"));
+                    .untilAsserted(
+                            () -> assertThat(selectedBy(here, "cache-ro")).containsExactly("cache-0"));
 
             set.patch("{replicas: 2}");
             await().atMost(TIMEOUT)
@@ -88,7 +89,8 @@ final class ClientAccessIT {
                     .anyMatch(event -> event.getMessage().contains("Service taken"));
         });
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(selectedBy(here, "cache-all")).containsExactlyInAnyOrder("cache-0", "cache-1"));
+                .untilAsserted(() ->
+                        assertThat(selectedBy(here, "cache-all")).containsExactlyInAnyOrder("cache-0", "cache-1"));
         assertThat(anonymously("cache-1", "SET", "key", "proxied")).isEqualTo("OK");
         assertThat(anonymously("cache-1", "FLUSHALL")).startsWith("-NOPERM");
         assertThat(anonymously("cache-1", "REPLICASET", "PROFILE")).startsWith("-NOPERM");

@@ -136,7 +136,8 @@ record OperatedShardedSet(OperatedNamespace here, String name) {
     }
 
     private void deleteOwnerless(List<? extends HasMetadata> objects) {
-        List<HasMetadata> owners = new ArrayList<>(all(RedisShardedSet.class).list().getItems());
+        List<HasMetadata> owners =
+                new ArrayList<>(all(RedisShardedSet.class).list().getItems());
         owners.addAll(all(RedisReplicaSet.class).list().getItems());
         objects.stream()
                 .filter(Ownership::hasController)

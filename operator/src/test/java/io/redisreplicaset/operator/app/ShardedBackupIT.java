@@ -94,7 +94,9 @@ final class ShardedBackupIT {
             });
             Thread.ofVirtual().start(writer);
             set.merge("spec: {backup: {schedule: '0 0 29 2 *', keep: 1, store: {claimName: backups}}}");
-            runJobsUntil(set, () -> assertThat(condition(set, ConditionType.BACKED_UP)).startsWith("BackupCompleted"));
+            runJobsUntil(
+                    set,
+                    () -> assertThat(condition(set, ConditionType.BACKED_UP)).startsWith("BackupCompleted"));
             isDone.set(true);
             assertThat(writer.get()).isTrue();
         }
@@ -103,14 +105,19 @@ final class ShardedBackupIT {
 
     private static void increment(NodeConnection first, NodeConnection second) throws IOException {
         String count = TestNodeClient.ask(first, "INCR", KEYS.get(0));
-        assertThat(TestNodeClient.ask(second, "INCR", KEYS.get(1))).containsOnlyDigits().isEqualTo(count);
+        assertThat(TestNodeClient.ask(second, "INCR", KEYS.get(1)))
+                .containsOnlyDigits()
+                .isEqualTo(count);
     }
 
     private RedisReplicaSetBackup backUpOnDemand(OperatedShardedSet set) throws IOException {
         Kubectl kubectl = Kubectl.of(SERVER.client().getConfiguration(), NAMESPACE, directory);
-        assertThat(kubectl.run("backup", set.name(), "--name=recent", "--no-wait").code()).isZero();
+        assertThat(kubectl.run("backup", set.name(), "--name=recent", "--no-wait")
+                        .code())
+                .isZero();
         var backup = set.all(RedisReplicaSetBackup.class).withName("recent");
-        runJobsUntil(set, () -> assertThat(backup.require().getStatus().message()).contains(".manifest, "));
+        runJobsUntil(
+                set, () -> assertThat(backup.require().getStatus().message()).contains(".manifest, "));
         return backup.require();
     }
 

@@ -90,8 +90,10 @@ final class ShardedSetIT {
                 open("adopting", disks, rule -> !rule.getResources().contains("redisshardedsets"))) {
             here.set().create(spec);
             here.set().awaitRunning();
-            assertThat(here.call(here.set().master(), "MSET", "bar", "kept", "foo", "kept")).isEqualTo("OK");
-            String password = NodeSecret.password(here.secret("cache-auth"), "password").orElseThrow();
+            assertThat(here.call(here.set().master(), "MSET", "bar", "kept", "foo", "kept"))
+                    .isEqualTo("OK");
+            String password =
+                    NodeSecret.password(here.secret("cache-auth"), "password").orElseThrow();
             grant("adopting", _ -> true);
 
             OperatedShardedSet clash = new OperatedShardedSet(here, "cache");
@@ -101,7 +103,8 @@ final class ShardedSetIT {
             orders.create("{shards: 1, adopt: cache}");
             orders.awaitPhase(Phase.BLOCKED, "spec.template.replicas: wanted 2, got 3");
 
-            try (CountingWriter writer = new CountingWriter(() -> here.call(here.set().master(), "INCR", "count"))) {
+            try (CountingWriter writer =
+                    new CountingWriter(() -> here.call(here.set().master(), "INCR", "count"))) {
                 orders.merge("spec: {template: " + spec + "}");
                 orders.awaitRunning(1);
                 writer.assertNoneIsLost();
@@ -110,7 +113,9 @@ final class ShardedSetIT {
             assertThat(orders.call("MGET", "bar", "foo")).isEqualTo("kept kept");
             assertThat(orders.call("CLUSTER", "SLOTS")).startsWith("0 16383 ");
             assertThat(orders.connection()).containsEntry("password", password);
-            assertThat(here.secret("cache-auth").hasOwnerReferenceFor(orders.resource().require())).isTrue();
+            assertThat(here.secret("cache-auth")
+                            .hasOwnerReferenceFor(orders.resource().require()))
+                    .isTrue();
         }
     }
 
@@ -130,8 +135,11 @@ final class ShardedSetIT {
             orders.create("{shards: 2, template: {replicas: 1, " + FAILOVER + "}, source: {host: 127.0.0.1, port: "
                     + source.second().port() + ", username: importer, secretRef: {name: absent}}}");
             orders.awaitPhase(Phase.CREATING, "Secret absent has no key password");
-            SecretBuilder login = new SecretBuilder().withNewMetadata().withName("old").endMetadata();
-            orders.all(Secret.class).resource(login.addToStringData("password", "PASSWORD").build()).create();
+            SecretBuilder login =
+                    new SecretBuilder().withNewMetadata().withName("old").endMetadata();
+            orders.all(Secret.class)
+                    .resource(login.addToStringData("password", "PASSWORD").build())
+                    .create();
             orders.merge("spec: {source: {secretRef: {name: old}}}");
             orders.awaitPhase(Phase.CREATING, "The shards follow all masters");
 
@@ -151,8 +159,16 @@ final class ShardedSetIT {
     }
 
     private static void certifiesAnnouncedAddresses(OperatedShardedSet orders) {
-        String service = orders.all(Service.class).withName("orders-s1").require().getSpec().getClusterIP();
-        String pod = orders.all(Pod.class).withName("orders-s1-0").require().getStatus().getPodIP();
+        String service = orders.all(Service.class)
+                .withName("orders-s1")
+                .require()
+                .getSpec()
+                .getClusterIP();
+        String pod = orders.all(Pod.class)
+                .withName("orders-s1-0")
+                .require()
+                .getStatus()
+                .getPodIP();
         await().untilAsserted(() -> {
             Credentials second = orders.credentials(1);
             assertThat(second.leaf().getSubjectAlternativeNames())
@@ -167,7 +183,8 @@ final class ShardedSetIT {
     private static void rotatesThePassword(OperatedShardedSet orders) throws Exception {
         orders.all(Secret.class)
                 .withName("orders-auth")
-                .edit(secret -> secret.edit().addToStringData("password", "rotated").build());
+                .edit(secret ->
+                        secret.edit().addToStringData("password", "rotated").build());
         orders.merge("metadata: {annotations: {example.com/reread: now}}");
         await().untilAsserted(() -> assertThat(orders.connection()).containsEntry("password", "rotated"));
         assertValues(orders, "first");
@@ -216,7 +233,8 @@ final class ShardedSetIT {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"ownerReferences\": null}}");
         orders.shard(1).set().delete();
         RedisShardedSet parent = orders.resource().require();
-        await().untilAsserted(() -> assertThat(orders.all(RedisReplicaSet.class).list().getItems())
+        await().untilAsserted(() -> assertThat(
+                        orders.all(RedisReplicaSet.class).list().getItems())
                 .hasSize(2)
                 .allMatch(shard -> shard.hasOwnerReferenceFor(parent)));
     }

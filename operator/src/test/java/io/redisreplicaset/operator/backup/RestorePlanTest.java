@@ -22,8 +22,8 @@ final class RestorePlanTest {
     @Test
     void a_completed_backup_is_restored_by_its_checksum_and_any_other_is_waited_for() {
         assertThat(plan(Optional.of(good)))
-                .isEqualTo(new RestorePlan.From(
-                        new RestoreContainer.Source(BackupFixtures.STORE, "a.rdb", Optional.of("a".repeat(64)), Optional.empty())));
+                .isEqualTo(new RestorePlan.From(new RestoreContainer.Source(
+                        BackupFixtures.STORE, "a.rdb", Optional.of("a".repeat(64)), Optional.empty())));
         assertThat(plan(Optional.of(BackupFixtures.backup(1, BackupPhase.FAILED))))
                 .isInstanceOf(RestorePlan.Waiting.class);
         assertThat(plan(Optional.empty())).isInstanceOf(RestorePlan.Waiting.class);

@@ -34,7 +34,8 @@ final class BackupE2E {
         CLUSTER.kubectl("wait", "--for=condition=Completed", "--timeout=120s", "rrsbackup", "--all");
         CLUSTER.kubectl("wait", "--for=condition=BackedUp", "--timeout=120s", "rrs/ledger");
         await().atMost(UserSet.TIMEOUT)
-                .untilAsserted(() -> assertThat(CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
+                .untilAsserted(() -> assertThat(
+                                CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
                         .isPositive());
     }
 }

@@ -116,7 +116,8 @@ final class ChangeE2E {
                 .untilAsserted(() -> assertThat(set.events())
                         .anySatisfy(event -> assertThat(event.getMessage()).contains("code 1", "transport")));
         await().atMost(UserSet.TIMEOUT)
-                .untilAsserted(() -> assertThat(set.pods().stream().filter(pod -> Readiness.getInstance().isReady(pod)))
+                .untilAsserted(() -> assertThat(set.pods().stream()
+                                .filter(pod -> Readiness.getInstance().isReady(pod)))
                         .hasSize(2));
 
         set.patch("{\"config\": " + (before.isEmpty() ? "null" : "{\"transport\": null}") + "}");

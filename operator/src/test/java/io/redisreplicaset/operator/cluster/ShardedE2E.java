@@ -55,15 +55,19 @@ final class ShardedE2E {
             writeUntil(client, () -> assertThat(added.status().masterEpoch()).isGreaterThan(epoch));
             writeUntil(client, () -> assertRunning(2));
 
-            assertThat(retrying().until(() -> missingKeys(client), Objects::nonNull)).isEmpty();
-            assertThat(client.getClusterNodes()).containsKey(added.masterAddress().toString());
+            assertThat(retrying().until(() -> missingKeys(client), Objects::nonNull))
+                    .isEmpty();
+            assertThat(client.getClusterNodes())
+                    .containsKey(added.masterAddress().toString());
         }
     }
 
     private RedisClusterClient connect() {
         return RedisClusterClient.builder()
                 .nodes(Set.of(entry.masterAddress()))
-                .clientConfig(DefaultJedisClientConfig.builder().password(entry.password()).build())
+                .clientConfig(DefaultJedisClientConfig.builder()
+                        .password(entry.password())
+                        .build())
                 .build();
     }
 

@@ -57,7 +57,8 @@ final class TlsE2E {
             assertThat(writer.reconnects()).isEqualTo(reconnects);
             assertThat(set.podUids()).isEqualTo(pods);
             await().atMost(UserSet.TIMEOUT)
-                    .untilAsserted(() -> assertThat(CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
+                    .untilAsserted(() -> assertThat(
+                                    CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
                             .isGreaterThanOrEqualTo((double) tls(set).notAfter().getEpochSecond()));
 
             killTheMaster(set, writer);

@@ -17,8 +17,8 @@ final class SourceNodeTest {
     @Test
     void a_master_has_its_slots_without_those_that_it_is_importing() {
         assertThat(parse("10.0.0.1:7000@17000 myself,master - 0 0 7 connected 0-99 512 [600-<-" + ID + "]"))
-                .isEqualTo(new SourceNode(
-                        ID, new Address("10.0.0.1", 7000), true, 7, SlotRanges.parse("0-99,512"), true));
+                .isEqualTo(
+                        new SourceNode(ID, new Address("10.0.0.1", 7000), true, 7, SlotRanges.parse("0-99,512"), true));
     }
 
     @Test

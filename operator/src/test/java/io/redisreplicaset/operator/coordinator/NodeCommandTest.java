@@ -29,7 +29,9 @@ final class NodeCommandTest {
     @Test
     void promote() {
         NodeCommand command = NodeCommand.promote(
-                SET_ID, "operator-1", new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2"), false));
+                SET_ID,
+                "operator-1",
+                new Action.Promote("cache-1", 7, 2, List.of("disk-0", "disk-1", "disk-2"), false));
 
         assertThat(command.words())
                 .containsExactly("REPLICASET", "PROMOTE", SET_ID, "7", "operator-1", "2", "disk-0", "disk-1", "disk-2");

@@ -38,7 +38,9 @@ final class ShardSetsTest {
             assertThat(ShardRollout.next(CHANGED, shards, false)).containsOnlyKeys(index);
             RedisReplicaSet updated = shard(CHANGED, index, Phase.RUNNING);
             shards.put(index, updated.withSpec(updated.getSpec(), 2));
-            assertThat(ShardRollout.next(CHANGED, shards, false)).as("with an outdated status").isEmpty();
+            assertThat(ShardRollout.next(CHANGED, shards, false))
+                    .as("with an outdated status")
+                    .isEmpty();
             shards.put(index, shard(CHANGED, index, Phase.UPDATING));
             assertThat(ShardRollout.next(CHANGED, shards, false)).isEmpty();
             shards.put(index, updated);
@@ -55,7 +57,8 @@ final class ShardSetsTest {
 
     @Test
     void pausing_reaches_all_shards_at_once_without_the_rest_of_the_template() {
-        assertThat(ShardRollout.next(parent("replicas: 5, paused: true"), shards, true).values())
+        assertThat(ShardRollout.next(parent("replicas: 5, paused: true"), shards, true)
+                        .values())
                 .hasSize(3)
                 .allMatch(shard -> shard.getSpec().paused() && shard.getSpec().replicas() == 3);
     }
@@ -73,16 +76,19 @@ final class ShardSetsTest {
         NetworkPolicy policy = SetNetworkPolicy.policy(
                 shard(parent("networkPolicy: {clientPodLabels: {app: shop}}"), 0, Phase.RUNNING), Optional.empty());
 
-        assertThat(labels).containsAllEntriesOf(NodeServices.entry(ORIGINAL).getSpec().getSelector());
+        assertThat(labels)
+                .containsAllEntriesOf(NodeServices.entry(ORIGINAL).getSpec().getSelector());
         assertThat(policy.getSpec().getIngress().getFirst().getFrom())
-                .anySatisfy(peer -> assertThat(labels).containsAllEntriesOf(peer.getPodSelector().getMatchLabels()));
+                .anySatisfy(peer -> assertThat(labels)
+                        .containsAllEntriesOf(peer.getPodSelector().getMatchLabels()));
     }
 
     @Test
     void a_shard_with_the_users_certificate_is_announced_by_name() {
         List<String> ips = List.of("10.0.0.7");
 
-        assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {}"), 1), ips)).contains("10.0.0.7");
+        assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {}"), 1), ips))
+                .contains("10.0.0.7");
         assertThat(ShardSets.announcedHost(ShardSets.set(parent("tls: {secretName: mine}"), 1), ips))
                 .contains("orders-s1.shop.svc");
     }
@@ -135,8 +141,10 @@ final class ShardSetsTest {
                 SpecYaml.shardedSet("orders", "{shards: 2, adopt: cache, template: {" + VOLUMES + "}}");
         RedisReplicaSet cache = shard(earlier, 0, Phase.RUNNING);
 
-        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(List.of(cache))).isPresent();
-        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(pvcs(cache))).isPresent();
+        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(List.of(cache)))
+                .isPresent();
+        assertThat(new ShardCreation(ORIGINAL, 0).earlierFirstShard(pvcs(cache)))
+                .isPresent();
         assertThat(new ShardCreation(earlier, 0).earlierFirstShard(pvcs(cache))).isEmpty();
     }
 
@@ -151,7 +159,8 @@ final class ShardSetsTest {
     void hibernated_shards_get_no_template_because_none_could_test_it() {
         shards.replaceAll((index, _) -> shard(parent("hibernated: true"), index, Phase.HIBERNATED));
 
-        assertThat(ShardRollout.next(parent("hibernated: true, image: new"), shards, false)).isEmpty();
+        assertThat(ShardRollout.next(parent("hibernated: true, image: new"), shards, false))
+                .isEmpty();
     }
 
     private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {

@@ -37,8 +37,9 @@ final class LocalClusterImportIT {
     void it_follows_a_change_of_master_on_both_sides_and_cuts_over_without_losing_a_write(@TempDir Path directory)
             throws Exception {
         source.start(directory, Map.of());
-        List<FutureTask<String>> writers =
-                KEYS.stream().map(key -> new FutureTask<>(() -> countUntilClosed(key))).toList();
+        List<FutureTask<String>> writers = KEYS.stream()
+                .map(key -> new FutureTask<>(() -> countUntilClosed(key)))
+                .toList();
         writers.forEach(Thread.ofPlatform().daemon()::start);
         RunningSet.save(directory, spec(""));
         RunningSet set = RunningSet.startOn(directory, FreePorts.findConsecutive(3 * LocalOptions.SHARD_OFFSET));

@@ -83,8 +83,9 @@ final class LocalRunIT {
         set.rewindOutput();
         await().atMost(RunningSet.TIMEOUT)
                 .untilAsserted(() -> assertThat(set.printed())
-                        .anyMatch(line -> line.matches(
-                                "NAME +REPLICAS +READY +MASTER +PHASE +AGE +EPOCH +DURABILITY +TOPOLOGY +LAST-FAILOVER"))
+                        .anyMatch(
+                                line -> line.matches(
+                                        "NAME +REPLICAS +READY +MASTER +PHASE +AGE +EPOCH +DURABILITY +TOPOLOGY +LAST-FAILOVER"))
                         .anyMatch(line -> line.matches("cache +3 +3 +cache-\\d +Running +\\S+ +\\d+ +Async +Star.*"))
                         .anyMatch(line -> line.matches(" {2}NODE +ROLE +UPSTREAM +READY +LINK +PORT +PID"))
                         .anyMatch(line -> line.matches(" {2}cache-\\d +replica +cache-\\d +true +up +\\d+ +\\d+")));
@@ -139,7 +140,8 @@ final class LocalRunIT {
         set.awaitHealthy(3);
         assertThat(set.pidOf(frozen)).as("the same process").isEqualTo(pid);
         await().atMost(RunningSet.TIMEOUT)
-                .untilAsserted(() -> assertThat(TestNodeClient.ask(set.nodePort(frozen), "GET", "meanwhile")).isEqualTo("it"));
+                .untilAsserted(() -> assertThat(TestNodeClient.ask(set.nodePort(frozen), "GET", "meanwhile"))
+                        .isEqualTo("it"));
     }
 
     @Test

@@ -45,7 +45,8 @@ final class LocalShardingIT {
             assertThat(second.dataDirectory().resolve("cache-s1")).doesNotExist();
             assertThat(second.nodePids()).hasSize(1);
             try (RedisClusterClient client = connect(second)) {
-                acknowledged.forEach((key, value) -> assertThat(client.get(key)).as(key).isEqualTo(value));
+                acknowledged.forEach(
+                        (key, value) -> assertThat(client.get(key)).as(key).isEqualTo(value));
             }
         } finally {
             second.stop();
@@ -85,7 +86,8 @@ final class LocalShardingIT {
     private static RedisClusterClient connect(RunningSet set) {
         return RedisClusterClient.builder()
                 .nodes(Set.of(new HostAndPort(LocalSet.HOST, set.port())))
-                .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
+                .clientConfig(
+                        DefaultJedisClientConfig.builder().timeoutMillis(15_000).build())
                 .maxTotalRetriesDuration(Duration.ofSeconds(20))
                 .build();
     }

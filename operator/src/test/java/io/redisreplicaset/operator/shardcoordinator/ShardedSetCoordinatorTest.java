@@ -31,7 +31,8 @@ final class ShardedSetCoordinatorTest {
             assertBalanced(set, shards);
         }
 
-        assertThat(Collections.frequency(set.events, Reason.MIGRATION_COMPLETED)).isEqualTo(64);
+        assertThat(Collections.frequency(set.events, Reason.MIGRATION_COMPLETED))
+                .isEqualTo(64);
         assertThat(Collections.frequency(set.events, Reason.SHARD_DELETED)).isEqualTo(32);
         assertThat(set.events).allMatch(reason -> reason.severity() == Reason.Severity.NORMAL);
     }

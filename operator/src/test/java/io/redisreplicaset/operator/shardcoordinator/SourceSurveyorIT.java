@@ -27,10 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Surveys a real Redis Cluster that requires a client certificate and an ACL user.
 final class SourceSurveyorIT {
     private static final String NAME = "redis.example.com";
-    private static final String USER = "ACL SETUSER importer on >secret +info +config|set +config|rewrite +cluster|nodes";
+    private static final String USER =
+            "ACL SETUSER importer on >secret +info +config|set +config|rewrite +cluster|nodes";
 
     private final RealRedisCluster cluster = new RealRedisCluster();
-    private final Map<String, String> files = new TestCertificates(Instant.now()).issue(NAME).files();
+    private final Map<String, String> files =
+            new TestCertificates(Instant.now()).issue(NAME).files();
 
     @AfterEach
     void stop() {
@@ -56,7 +58,8 @@ final class SourceSurveyorIT {
         assertFences("0");
 
         cluster.second().ask("ACL", "SETUSER", "importer", "+config|set", "-config|rewrite");
-        SourceSurvey closed = awaitSurvey(Kind.CLOSE, access, first, survey -> survey.failures().isEmpty());
+        SourceSurvey closed = awaitSurvey(
+                Kind.CLOSE, access, first, survey -> survey.failures().isEmpty());
         assertThat(closed.nodes())
                 .extracting(node -> node.slots().toString())
                 .containsExactlyInAnyOrder(RealRedisCluster.FIRST_SLOTS, RealRedisCluster.SECOND_SLOTS, "-");
@@ -65,7 +68,12 @@ final class SourceSurveyorIT {
 
         String named = RealRedisCluster.id(cluster.replica());
         cluster.replica().kill();
-        assertThat(awaitSurvey(Kind.READ, access, first, survey -> survey.nodes().size() == 2).failures())
+        assertThat(awaitSurvey(
+                                Kind.READ,
+                                access,
+                                first,
+                                survey -> survey.nodes().size() == 2)
+                        .failures())
                 .singleElement()
                 .asString()
                 .contains(named);

@@ -49,7 +49,8 @@ public final class FaultlessShards {
 
     /// Begins an epoch. Epoch 1 is that of a new replica set.
     public void promote(int shard, long epoch, boolean isProven) {
-        SlotRecord before = epoch == 1 ? SlotRecord.absent(shard) : master(shard).record();
+        SlotRecord before =
+                epoch == 1 ? SlotRecord.absent(shard) : master(shard).record();
         SlotMaster master = new SlotMaster(epoch, before.atPromotion(isProven), new Data(), 0, now);
         masters.put(shard, master);
         schedule(master, master.committed(master.record(), now));

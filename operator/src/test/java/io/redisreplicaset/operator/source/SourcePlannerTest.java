@@ -55,10 +55,12 @@ final class SourcePlannerTest {
     @Test
     void a_shard_neither_starts_nor_cancels_its_own_cut_over() {
         attempt = Cutover.FENCING;
-        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard()).isEqualTo(IDLE);
+        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
+                .isEqualTo(IDLE);
 
         cutover = Optional.of("force:abc");
-        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard()).isInstanceOf(Withdraw.class);
+        assertThat(new SourcePlanner(desired(), report(), holdsData).nextForShard())
+                .isInstanceOf(Withdraw.class);
     }
 
     @Test

@@ -36,7 +36,9 @@ final class MigrationLog {
         } else if (after.pending().isEmpty()) {
             before.pending()
                     .ifPresent(ended -> log.notice(nameOf(ended.migration())
-                            + (ended.stage() == SlotRecord.Stage.GIVEN ? " is complete" : " ended: dropping the copy")));
+                            + (ended.stage() == SlotRecord.Stage.GIVEN
+                                    ? " is complete"
+                                    : " ended: dropping the copy")));
         }
     }
 

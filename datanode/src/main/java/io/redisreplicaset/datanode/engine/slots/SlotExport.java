@@ -151,8 +151,8 @@ final class SlotExport implements WriteObserver {
         } else if (stage == Stage.ENDED) {
             fail("the source's keys or functions changed during the handover");
         } else if (changes.bytes() > limitBytes || !reserveHeap()) {
-            fail("writes to the slots outpaced the copy, and the source has no memory for more than "
-                    + changes.bytes() + " bytes of them");
+            fail("writes to the slots outpaced the copy, and the source has no memory for more than " + changes.bytes()
+                    + " bytes of them");
         }
         return failure.isEmpty();
     }

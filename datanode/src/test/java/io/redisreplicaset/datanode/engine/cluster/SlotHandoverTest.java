@@ -101,7 +101,9 @@ final class SlotHandoverTest {
 
         assertThat(client.sendPipeline("GET b", "HGET {b}h f")).isEqualTo("nil\nnil");
         assertThat(client.send("SCAN 0")).isEqualTo("[\"0\", [\"{b}h\"]]");
-        assertThat(client.send("SET b 2")).as("waits instead of failing with -OOM").isEmpty();
+        assertThat(client.send("SET b 2"))
+                .as("waits instead of failing with -OOM")
+                .isEmpty();
         assertThat(shard.node.takePropagated()).isEmpty();
     }
 

@@ -50,7 +50,8 @@ final class SlotRoutingTest {
     @Test
     void a_transaction_is_routed_when_it_is_queued_and_again_at_exec() {
         assertThat(client.sendPipeline("MULTI", "GET a", "EXEC")).startsWith("+OK\n" + MOVED_A + "\n-EXECABORT");
-        assertThat(client.sendPipeline("MULTI", "SET b 1", "PING", "GET c", "EXEC")).endsWith("QUEUED\n" + CROSS_SLOT);
+        assertThat(client.sendPipeline("MULTI", "SET b 1", "PING", "GET c", "EXEC"))
+                .endsWith("QUEUED\n" + CROSS_SLOT);
         assertThat(client.sendPipeline("MULTI", "GET b", "PING", "EXEC")).endsWith("[nil, +PONG]");
     }
 
@@ -117,9 +118,11 @@ final class SlotRoutingTest {
         String getC = "return redis.call('get','c')";
         assertThat(shard.ask("EVAL", getC, "1", "a")).isEqualTo(MOVED_A);
         assertThat(shard.ask("EVAL", getC, "1", "b")).isEqualTo("nil");
-        assertThat(shard.ask("EVAL", "#!lua flags=allow-cross-slot-keys\n" + getC, "1", "b")).isEqualTo("nil");
+        assertThat(shard.ask("EVAL", "#!lua flags=allow-cross-slot-keys\n" + getC, "1", "b"))
+                .isEqualTo("nil");
         assertThat(shard.ask("EVAL", "#!lua\n" + getC, "1", "b")).contains("keys that do not hash to the same slot");
-        assertThat(shard.ask("EVAL", "#!lua\nredis.call('get','b') " + getC, "0")).contains("keys that do not hash");
+        assertThat(shard.ask("EVAL", "#!lua\nredis.call('get','b') " + getC, "0"))
+                .contains("keys that do not hash");
         assertThat(shard.ask("EVAL", "#!lua flags=no-cluster\n" + getC, "0"))
                 .startsWith("-ERR Can not run script on cluster");
         assertThat(shard.ask("EVAL", "return redis.call('set','a',1)", "0")).contains("non local key");
@@ -135,14 +138,16 @@ final class SlotRoutingTest {
     void the_only_shard_serves_plain_clients_and_counts_what_a_second_would_break() {
         ShardUnderTest only = new ShardUnderTest();
         only.serve(SlotRecord.absent(0).atPromotion(true));
-        assertThat(only.ask("EVAL", "return redis.call('get',KEYS[1])", "1", "a")).isEqualTo("nil");
+        assertThat(only.ask("EVAL", "return redis.call('get',KEYS[1])", "1", "a"))
+                .isEqualTo("nil");
         assertThat(only.cluster.crossSlotRequests()).isZero();
         assertThat(only.ask("MSET a 1 b 2")).isEqualTo("+OK");
         assertThat(only.ask("SORT c BY x*")).isEqualTo("[]");
         assertThat(only.ask("EVAL", "return redis.call('get','a')", "0")).isEqualTo("\"1\"");
         assertThat(only.ask("SWAPDB 0 1")).isEqualTo("+OK");
         assertThat(only.cluster.crossSlotRequests()).isEqualTo(4);
-        assertThat(only.node.client().sendPipeline("SELECT 1", "CLUSTER COUNTKEYSINSLOT 3300")).isEqualTo("+OK\n:1");
+        assertThat(only.node.client().sendPipeline("SELECT 1", "CLUSTER COUNTKEYSINSLOT 3300"))
+                .isEqualTo("+OK\n:1");
 
         only.cluster.map(ShardUnderTest.MAP);
         assertThat(only.ask("MSET a 1 b 2")).isEqualTo(CROSS_SLOT);

@@ -114,7 +114,8 @@ final class BroadcastTest {
 
     @Test
     void a_master_delivers_all_received_messages_but_relays_only_those_of_its_replicas() {
-        assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD news a ALL news b")).isEqualTo("+OK");
+        assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD news a ALL news b"))
+                .isEqualTo("+OK");
         advance(0);
 
         assertThat(subscriber.received()).hasLineCount(2);
@@ -189,7 +190,8 @@ final class BroadcastTest {
     @Test
     void a_congested_inbox_delays_its_reply() {
         stream.mayAppend = false;
-        assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD large " + LARGE.repeat(3))).isEmpty();
+        assertThat(publisher.send("REPLICASET PUBLISH 1 SHARD large " + LARGE.repeat(3)))
+                .isEmpty();
         stream.mayAppend = true;
         advance(0);
 

@@ -109,8 +109,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
 
     /// Advances the backup by one step, and returns whether another reconcile is needed.
     private boolean step(RedisReplicaSetBackup backup) {
-        Optional<BackupSubject> set =
-                named(RedisReplicaSet.class, backup).or(() -> shardedSet(backup));
+        Optional<BackupSubject> set = named(RedisReplicaSet.class, backup).or(() -> shardedSet(backup));
         List<RedisReplicaSet> shards = set.orElse(null) instanceof RedisShardedSet parent ? members(parent) : List.of();
         BackupStep step = new BackupMachine(backup, set, shards, wallClock.instant()).next(outcome(backup));
         switch (step) {

@@ -37,7 +37,8 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
     private @Nullable String cron;
     private Optional<Schedule> schedule = Optional.empty();
 
-    public BackupScheduleReconciler(OperatorEnvironment env, InformerEventSource<RedisReplicaSetBackup, S> backupCache) {
+    public BackupScheduleReconciler(
+            OperatorEnvironment env, InformerEventSource<RedisReplicaSetBackup, S> backupCache) {
         this.env = env;
         this.backupCache = backupCache;
     }
@@ -119,11 +120,7 @@ public final class BackupScheduleReconciler<S extends HasMetadata & BackupSubjec
             return Optional.empty();
         }
         BackupHealth health = BackupHealth.of(
-                set,
-                policy,
-                schedule(policy),
-                backupsOf(set),
-                env.wallClock().instant());
+                set, policy, schedule(policy), backupsOf(set), env.wallClock().instant());
         env.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
         return Optional.of(health.condition());
     }

@@ -192,7 +192,7 @@ public final class SharedSecrets {
 
     private static String password(Secret secret, String key) {
         return NodeSecret.password(secret, key)
-                .orElseThrow(() -> new IllegalStateException("Secret " + secret.getMetadata().getName()
-                        + " has no key " + key + ": add the password under that key"));
+                .orElseThrow(() -> new IllegalStateException("Secret "
+                        + secret.getMetadata().getName() + " has no key " + key + ": add the password under that key"));
     }
 }

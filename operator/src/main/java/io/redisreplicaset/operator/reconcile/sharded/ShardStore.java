@@ -55,7 +55,8 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
             checkCreation(parent, 0);
         }
         named(parent).forEach((index, shard) -> {
-            if (Ownership.isOrphan(parent, shard) && new ShardCreation(parent, index).obstacle(shard).isEmpty()) {
+            if (Ownership.isOrphan(parent, shard)
+                    && new ShardCreation(parent, index).obstacle(shard).isEmpty()) {
                 create(parent, index);
             }
         });
@@ -71,7 +72,8 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
                 Optional.ofNullable(resource(parent, index).get());
         ShardCreation creation = new ShardCreation(parent, index);
         Map<String, String> ofShard = Labels.selector(ShardSets.name(parent, index));
-        Map<String, String> ofAll = Map.of(Labels.SHARDED_SET, parent.getMetadata().getName());
+        Map<String, String> ofAll =
+                Map.of(Labels.SHARDED_SET, parent.getMetadata().getName());
         Optional<String> obstacle = present.isPresent()
                 ? creation.obstacle(present.get())
                 : creation.obstacle(list(parent, PersistentVolumeClaim.class, ofShard));
@@ -97,8 +99,7 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
     /// Creates the shard's replica set, or becomes the owner of the existing one.
     void create(RedisShardedSet parent, int index) {
         RedisReplicaSet desired = ShardSets.set(parent, index);
-        checkCreation(parent, index)
-                .ifPresentOrElse(present -> adopt(parent, present, desired), () -> create(desired));
+        checkCreation(parent, index).ifPresentOrElse(present -> adopt(parent, present, desired), () -> create(desired));
     }
 
     /// Validation is strict, because an outdated CRD would silently drop `spec.shard`.

@@ -124,8 +124,9 @@ final class SharedObjects {
         if (first != null && ShardSets.isAdopted(set, 0)) {
             secrets.takeOverPassword(set, first);
         }
-        List<String> names =
-                shards.keySet().stream().map(index -> ShardSets.name(set, index)).toList();
+        List<String> names = shards.keySet().stream()
+                .map(index -> ShardSets.name(set, index))
+                .toList();
         if (secrets.publish(set, names) instanceof SharedSecrets.Publication.Pending pending) {
             isPending = !pending.isOverdue();
             String version = pending.passwordVersion();

@@ -279,7 +279,8 @@ public final class PvcReconciler {
         }
         // The PVCs of an adopted set predate its sharded set.
         String shardedSet = wanted.getMetadata().getLabels().get(Labels.SHARDED_SET);
-        if (shardedSet != null && !shardedSet.equals(actual.getMetadata().getLabels().get(Labels.SHARDED_SET))) {
+        if (shardedSet != null
+                && !shardedSet.equals(actual.getMetadata().getLabels().get(Labels.SHARDED_SET))) {
             metadata.put("labels", Map.of(Labels.SHARDED_SET, shardedSet));
         }
         return metadata.isEmpty() ? Map.of() : Map.of("metadata", metadata);

@@ -215,7 +215,8 @@ final class FaultPhase {
         Migration migration = new Migration(
                 new Migration.Id(record.term(), shard.index, master.epoch, world.nextSerial()),
                 target,
-                new SlotVersion(record.term(), record.owners().claimAt(slot).version().count() + 1),
+                new SlotVersion(
+                        record.term(), record.owners().claimAt(slot).version().count() + 1),
                 near.intersection(master.head.served));
         world.send(new Packet.Command(shard.index, shard.uid, List.of("MOVE", migration.toString())));
     }

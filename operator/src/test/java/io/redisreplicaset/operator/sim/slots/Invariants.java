@@ -80,8 +80,8 @@ final class Invariants {
     private void checkValue(int shard, int key, String actual) {
         String committed = expected.getOrDefault(key, actual);
         if (!actual.equals(committed) && !addsOnlyUnknownOutcomes(committed, actual)) {
-            throw new Violation("NO_LOSS: shard " + shard + " has " + writesOf(actual) + " in slot "
-                    + world.slotOf(key) + ", not " + writesOf(committed));
+            throw new Violation("NO_LOSS: shard " + shard + " has " + writesOf(actual) + " in slot " + world.slotOf(key)
+                    + ", not " + writesOf(committed));
         }
         if (owners[key] != shard && owners[key] != NO_OWNER) {
             world.count("changes of owner");

@@ -65,7 +65,8 @@ final class Operator {
             switch (action) {
                 case ShardingAction.Save save -> save(save.next());
                 case ShardingAction.Send(int shard, List<String> words) ->
-                    world.send(new Packet.Command(shard, Objects.requireNonNull(shards.get(shard)).uid(), words));
+                    world.send(new Packet.Command(
+                            shard, Objects.requireNonNull(shards.get(shard)).uid(), words));
                 case ShardingAction.Delete(int shard, String uid) -> world.delete(shard, uid);
                 case ShardingAction.Emit emit -> world.log(emit::message);
             }

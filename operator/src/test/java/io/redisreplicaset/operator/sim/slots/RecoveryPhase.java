@@ -54,7 +54,8 @@ final class RecoveryPhase {
         world.shards.values().forEach(Shard::schedule);
         operator.pollAll();
         ShardingStep step = operator.step();
-        return step.activity() == ShardingStep.Activity.BALANCED && step.actions().isEmpty();
+        return step.activity() == ShardingStep.Activity.BALANCED
+                && step.actions().isEmpty();
     }
 
     private void runUntil(BooleanSupplier isDone, Supplier<String> obstacle) {

@@ -79,7 +79,9 @@ enum SlotBug implements Tampering {
     ABORT_IS_SENT_BEFORE_THE_MARKERS_COMMIT(86) {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
-            if (kind == Kind.READY && isIdle(master, migration) && migration.id().epoch() < master.epoch) {
+            if (kind == Kind.READY
+                    && isIdle(master, migration)
+                    && migration.id().epoch() < master.epoch) {
                 master.send(Kind.ABORT, migration);
             }
         }
@@ -127,7 +129,8 @@ enum SlotBug implements Tampering {
     THE_SOURCE_CLEANS_UP_BEFORE_OWNED(7) {
         @Override
         public SlotSet garbage(SlotRecord record) {
-            return record.garbage().union(record.at(Stage.GIVEN).map(Migration::slots).orElse(SlotSet.EMPTY));
+            return record.garbage()
+                    .union(record.at(Stage.GIVEN).map(Migration::slots).orElse(SlotSet.EMPTY));
         }
     },
     AN_UNPROVEN_RECORD_IS_TRUSTED(26) {
@@ -140,7 +143,9 @@ enum SlotBug implements Tampering {
         @Override
         public void beforeMessage(Master master, Kind kind, Migration migration) {
             SlotRecord record = master.record();
-            if (kind == Kind.GIVEN && record.isFrozen() && record.at(Stage.READY).equals(Optional.of(migration))) {
+            if (kind == Kind.GIVEN
+                    && record.isFrozen()
+                    && record.at(Stage.READY).equals(Optional.of(migration))) {
                 master.forge(record.owners().after(migration), Optional.empty());
             }
         }
