@@ -106,7 +106,7 @@ final class ActionRunner {
             if (failure != null) {
                 messages.add(describe(action) + ": " + failure.cause());
             } else if (!inFlight.getOrDefault(action, Instant.MAX).isAfter(clock.instant())) {
-                messages.add(describe(action) + ": no answer from the API server");
+                messages.add(describe(action) + ": no answer from " + recipient(action));
             }
         }
         return messages;
@@ -213,6 +213,14 @@ final class ActionRunner {
     private Duration sendCommand(String node, NodeCommand command) {
         links.link(node).ifPresent(link -> link.run(command));
         return Duration.ZERO;
+    }
+
+    private static String recipient(Action action) {
+        boolean isApiRequest = action instanceof Action.CreateNode
+                || action instanceof Action.DeleteNode
+                || action instanceof Action.Label
+                || action instanceof Action.RouteClients;
+        return isApiRequest ? "the API server" : "the data node";
     }
 
     private static String describe(Action action) {

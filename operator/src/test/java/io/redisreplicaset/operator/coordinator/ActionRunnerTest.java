@@ -73,6 +73,17 @@ final class ActionRunnerTest {
     }
 
     @Test
+    void a_command_that_hangs_is_not_blamed_on_the_api_server() {
+        NodeLinks links = new NodeLinks(runtime, clock, () -> {});
+        ActionRunner stuck = new ActionRunner("me", runtime, links, clock, () -> {}, _ -> {}, _ -> {});
+        Action fence = new Action.Fence("cache-1", 2);
+        stuck.begin(fence);
+        clock.advance(ActionRunner.SLOW);
+
+        assertThat(stuck.failuresOf(List.of(fence))).containsExactly(fence + ": no answer from the data node");
+    }
+
+    @Test
     void an_action_that_is_under_way_is_not_begun_again() {
         actions.begin(LABEL_ONE);
         begun.acquireUninterruptibly();
