@@ -28,16 +28,24 @@ public record ShardedRestore(RedisShardedSet set, List<RedisReplicaSet> shards, 
                 .map(BootstrapSpec::fromBackup);
     }
 
-    /// Returns why no slots may be assigned, because the shards would have data of different times.
+    /// Returns why no slots may be assigned, because some shard would not have the backup's data.
     public Optional<String> conflict() {
         if (choice().isEmpty() || started.stream().noneMatch(RestorePlan::isWanted)) {
             return Optional.empty();
         }
         return started.stream()
-                .filter(shard -> !RestorePlan.isWanted(shard))
+                .flatMap(shard -> whyNotRestored(shard).stream())
                 .findFirst()
-                .map(shard -> shard.getMetadata().getName() + " has the PVCs of an earlier set, while other shards"
-                        + " were restored. Delete the sharded set and all its PVCs, and create it again");
+                .map(why -> why + ". Delete the sharded set and all its PVCs, and create it again");
+    }
+
+    private static Optional<String> whyNotRestored(RedisReplicaSet shard) {
+        String name = shard.getMetadata().getName();
+        if (!RestorePlan.isWanted(shard)) {
+            return Optional.of(name + " has the PVCs of an earlier set, while other shards were restored");
+        }
+        return Optional.ofNullable(shard.getStatus().lastDataLoss())
+                .map(_ -> name + " lost data before all shards were restored");
     }
 
     /// Returns the `Restored` condition, or empty if the stored one, or its absence, is final.

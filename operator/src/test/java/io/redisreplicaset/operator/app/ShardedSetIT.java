@@ -1,4 +1,6 @@
 package io.redisreplicaset.operator.app;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -277,5 +279,20 @@ final class ShardedSetIT {
                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s}
                 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: %1$s}]
                 """.formatted(name)).serverSideApply();
+        await("the role to take effect").until(() -> mayListPods(name));
+    }
+
+    private boolean mayListPods(String name) {
+        SubjectAccessReview review = new SubjectAccessReviewBuilder()
+                .withNewSpec()
+                .withUser(name)
+                .withNewResourceAttributes()
+                .withVerb("list")
+                .withResource("pods")
+                .withNamespace(name)
+                .endResourceAttributes()
+                .endSpec()
+                .build();
+        return client.authorization().v1().subjectAccessReview().create(review).getStatus().getAllowed();
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.backup;
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 
 import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
 import static io.redisreplicaset.operator.backup.BackupFixtures.day;
@@ -120,6 +121,17 @@ final class ShardedBackupsTest {
         shards.getFirst().getMetadata().setAnnotations(Map.of(RedisReplicaSet.SET_ID, "earlier"));
         assertThat(restore.conflict()).isEmpty();
         assertThat(restore.condition(true, day(1)).map(SetCondition::reason)).contains("RestoreSkipped");
+    }
+
+    @Test
+    void a_restore_does_not_complete_with_a_shard_that_has_lost_its_data() {
+        RedisReplicaSet emptied = shards.getLast();
+        LastDataLossStatus loss = new LastDataLossStatus(2, "all pods were lost", day(1));
+        emptied.setStatus(emptied.getStatus().toBuilder().lastDataLoss(loss).build());
+
+        ShardedRestore restore = new ShardedRestore(parent, shards, shards);
+        assertThat(restore.conflict().orElseThrow()).startsWith("cache-s1 lost data");
+        assertThat(restore.condition(false, day(1)).map(SetCondition::reason)).contains("RestoreBlocked");
     }
 
     private static RestorePlan plan(RedisReplicaSet set) {
