@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.ShardRollout;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -43,6 +44,21 @@ public record RuntimeShard(
 
     Phase phase() {
         return Objects.requireNonNullElse(resource.getStatus().phase(), Phase.CREATING);
+    }
+
+    /// The shard's `Stalled` condition, if it is true.
+    Optional<SetCondition> stalled() {
+        return resource.getStatus().conditions().stream()
+                .filter(each -> each.type() == ConditionType.STALLED && each.status() == ConditionStatus.TRUE)
+                .findFirst();
+    }
+
+    /// Explains the shard's state. A shard that rejects a setting stays `Running`, and only its conditions say why.
+    String explanation() {
+        return stalled()
+                .filter(_ -> phase() == Phase.RUNNING)
+                .map(SetCondition::message)
+                .orElseGet(() -> Objects.toString(resource.getStatus().phaseReason(), "it has no status yet"));
     }
 
     boolean isDeleting() {

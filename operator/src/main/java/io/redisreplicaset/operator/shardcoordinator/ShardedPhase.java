@@ -12,7 +12,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The phase of a sharded set and its explanation. The most urgent state wins. Pure.
-record ShardedPhase(Phase phase, String reason) {
+///
+/// @param needsUser whether the sharded set itself is blocked. A blocked shard may recover alone, as after a restart
+record ShardedPhase(Phase phase, String reason, boolean needsUser) {
+    private ShardedPhase(Phase phase, String reason) {
+        this(phase, reason, false);
+    }
+
+    private static ShardedPhase blocked(String reason) {
+        return new ShardedPhase(Phase.BLOCKED, reason, true);
+    }
+
     /// Computes the phase, which is `Running` only if every slot is served and nothing remains to be done.
     ///
     /// @param failures the operator's requests that are failing
@@ -34,8 +44,9 @@ record ShardedPhase(Phase phase, String reason) {
                 .map(Obstacle::of)
                 .filter(obstacle -> obstacle.cause().isRefusal() || obstacle.cause() == Obstacle.Cause.NAME_CONFLICT)
                 .findFirst()
-                .map(refusal -> new ShardedPhase(Phase.BLOCKED, refusal.message() + more))
-                .orElseGet(() -> new ShardedPhase(retrying, failures.getFirst() + more + "; " + found.reason));
+                .map(refusal -> blocked(refusal.message() + more))
+                .orElseGet(() ->
+                        new ShardedPhase(retrying, failures.getFirst() + more + "; " + found.reason, found.needsUser));
     }
 
     private static boolean isStuck(Phase phase) {
@@ -96,7 +107,7 @@ record ShardedPhase(Phase phase, String reason) {
 
     private static Optional<ShardedPhase> changing(ShardedSetSnapshot set, ShardingStep step) {
         return switch (step.activity()) {
-            case BLOCKED -> found(Phase.BLOCKED, step.reason());
+            case BLOCKED -> Optional.of(blocked(step.reason()));
             case ASSIGNING -> found(Phase.SCALING, waitingFor(set, step));
             case MIGRATING -> found(Phase.SCALING, set.view().slotsToMove() + " slots left; " + waitingFor(set, step));
             case WAITING, SUSPENDED -> updating(set).or(() -> found(Phase.SCALING, waitingFor(set, step)));
@@ -151,8 +162,7 @@ record ShardedPhase(Phase phase, String reason) {
                 case RUNNING, PAUSED, HIBERNATING, HIBERNATED -> Phase.DEGRADED;
                 case CREATING, DEGRADED, FAILING_OVER, SWITCHING_OVER, UPDATING, SCALING -> shard.phase();
             };
-            String reason = Objects.toString(shard.resource().getStatus().phaseReason(), "it has no status yet");
-            return new ShardedPhase(phase, shard.name() + ": " + reason);
+            return new ShardedPhase(phase, shard.name() + ": " + shard.explanation());
         });
     }
 

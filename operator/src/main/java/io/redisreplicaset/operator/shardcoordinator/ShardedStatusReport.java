@@ -142,13 +142,12 @@ record ShardedStatusReport(
     /// Only what needs the user counts, because Flux fails a deployment as soon as it sees `Stalled`.
     private SetCondition stalled() {
         for (RuntimeShard shard : set.shards()) {
-            for (SetCondition own : shard.resource().getStatus().conditions()) {
-                if (own.type() == ConditionType.STALLED && own.status() == ConditionStatus.TRUE) {
-                    return condition(ConditionType.STALLED, true, own.reason(), shard.name() + ": " + own.message());
-                }
+            SetCondition own = shard.stalled().orElse(null);
+            if (own != null) {
+                return condition(ConditionType.STALLED, true, own.reason(), shard.name() + ": " + own.message());
             }
         }
-        return summary.phase() == Phase.BLOCKED
+        return summary.needsUser()
                 ? ofPhase(ConditionType.STALLED, true)
                 : condition(ConditionType.STALLED, false, "NotStalled", "No user action is required");
     }

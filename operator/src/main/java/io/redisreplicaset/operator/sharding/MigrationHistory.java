@@ -80,6 +80,18 @@ final class MigrationHistory {
                 "The " + what);
     }
 
+    /// Returns the blocked step of the previous attempt, if `migration` retries one that needed the user.
+    Optional<ShardingStep> blockedAttempt(SlotMigration migration) {
+        return Optional.ofNullable(backoffs.get(new Pair(migration.source(), migration.target())))
+                .map(Backoff::step)
+                .filter(step -> step.activity() == ShardingStep.Activity.BLOCKED);
+    }
+
+    /// Ends all backoffs, so that an abandoned resharding does not delay or block the next one.
+    void forgetFailures() {
+        backoffs.clear();
+    }
+
     /// Returns the step to report if `transfer` must still wait after a failure.
     Optional<ShardingStep> obstacle(Balance.Transfer transfer, Instant now) {
         return Optional.ofNullable(backoffs.get(new Pair(transfer.source(), transfer.target())))

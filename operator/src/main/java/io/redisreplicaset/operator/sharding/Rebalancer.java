@@ -35,16 +35,32 @@ record Rebalancer(ShardingView view, MigrationHistory history) {
                 });
             }
         }
+        // The set stays blocked until a target accepts. Otherwise each retry would reset conditions and alerts.
+        boolean areAllBusyMigrating = busy.size() == 2 * all.size();
+        if (mayStart && !all.isEmpty() && areAllBusyMigrating && all.stream().allMatch(this::isUnacceptedRetry)) {
+            return history.blockedAttempt(all.getFirst()).map(blocked -> blocked.with(orders));
+        }
         if (!busy.isEmpty()) {
             String reason = all.isEmpty()
                     ? "finishing a migration in " + ShardSyntax.shards(busy)
                     : all.stream().map(SlotMigration::inWords).collect(Collectors.joining(", ", "migrating ", ""));
             return Optional.of(new ShardingStep(orders, ShardingStep.Activity.MIGRATING, reason));
         }
+        if (candidates.isEmpty()) {
+            history.forgetFailures();
+        }
         return candidates.stream()
                 .flatMap(transfer -> history.obstacle(transfer, view.now()).stream())
                 .filter(_ -> mayStart)
                 .findFirst();
+    }
+
+    private boolean isUnacceptedRetry(SlotMigration migration) {
+        boolean isAccepted = report(migration.source())
+                .outgoing()
+                .filter(outgoing -> outgoing.isRunning() && outgoing.progress() != ShardReport.Progress.CONNECTING)
+                .isPresent();
+        return !isAccepted && history.blockedAttempt(migration).isPresent();
     }
 
     /// The transfers that remain if all open migrations succeed.

@@ -63,6 +63,18 @@ final class FakeShard extends FakeRuntime {
                 .build());
     }
 
+    /// Reports a rejected setting, with which a replica set keeps running.
+    void rejectConfig(String message) {
+        report(Phase.RUNNING);
+        long generation = resource.getMetadata().getGeneration();
+        for (ConditionType type : List.of(ConditionType.CONFIG_APPLIED, ConditionType.STALLED)) {
+            ConditionStatus holds = ConditionStatus.of(type == ConditionType.STALLED);
+            resource.setStatus(resource.getStatus().toBuilder()
+                    .condition(new SetCondition(type, holds, "ConfigRejected", message, Instant.EPOCH, generation))
+                    .build());
+        }
+    }
+
     /// Promotes node 1 in epoch 2. The stored failover state still names node 0.
     void failOver(boolean isProven) {
         fixture.with(0, NodeFixture::silent).with(1, node -> node.asMasterOf(2, fixture.groupOf(0, 1, 2)));

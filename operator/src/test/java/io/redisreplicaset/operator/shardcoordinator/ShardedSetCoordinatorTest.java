@@ -205,6 +205,62 @@ final class ShardedSetCoordinatorTest {
     }
 
     @Test
+    void a_refused_migration_stays_blocked_through_its_retries_until_the_target_accepts() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.masters.freeBytes = 100;
+        set.apply("shards: 1");
+        set.runUntil(Phase.BLOCKED);
+        var conditions = set.status.conditions();
+        set.events.clear();
+
+        set.run(A_WHILE);
+
+        assertThat(set.events).contains(Reason.MIGRATION_STARTED);
+        assertThat(set.status.conditions()).isEqualTo(conditions);
+        set.masters.freeBytes = Long.MAX_VALUE;
+        set.masters.stallsCopies = true;
+        set.runUntil(Phase.SCALING);
+    }
+
+    @Test
+    void a_refusal_is_forgotten_after_scaling_back() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.masters.freeBytes = 100;
+        set.apply("shards: 1");
+        set.run(A_WHILE);
+        set.apply("shards: 2");
+        set.runUntil(Phase.RUNNING);
+        set.masters.freeBytes = Long.MAX_VALUE;
+
+        set.apply("shards: 1");
+
+        assertThat(set.status.phase()).isEqualTo(Phase.SCALING);
+    }
+
+    @Test
+    void a_blocked_shard_that_needs_no_user_action_does_not_stall_the_set() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+
+        set.shard(0).report(Phase.BLOCKED);
+        set.signalChange();
+
+        assertThat(set.status.phase()).isEqualTo(Phase.BLOCKED);
+        assertThat(set.trueConditions()).contains(ConditionType.RECONCILING).doesNotContain(ConditionType.STALLED);
+    }
+
+    @Test
+    void a_rollout_that_stops_at_a_rejected_setting_names_it() {
+        FakeShardedSet set = FakeShardedSet.running(2);
+        set.apply("shards: 2, template: {config: {timeout: soon}}");
+
+        set.shard(0).rejectConfig("timeout is not a number");
+        set.signalChange();
+
+        assertThat(set.status.phaseReason()).endsWith("catalog-s0: timeout is not a number");
+        assertThat(set.trueConditions()).contains(ConditionType.STALLED);
+    }
+
+    @Test
     void an_emptied_shard_stays_in_the_map_for_the_grace_period_unless_it_is_wanted_again() {
         FakeShardedSet set = FakeShardedSet.running(2);
         FakeShard emptied = set.shard(1);
