@@ -95,7 +95,9 @@ public final class ImportPlanner {
         if (how.equals(stored.cutover())) {
             return how.startsWith(DesiredSource.FORCE) ? force() : proceed(how);
         }
-        if (view.dataName().filter(name -> how.equals(DesiredSource.FORCE + name)).isPresent()) {
+        if (view.dataName()
+                .filter(name -> how.equals(DesiredSource.FORCE + name))
+                .isPresent()) {
             return view.allFollowers(shard -> shard.isImporting() || shard.isCutOver() || hasLeftImport(shard))
                     ? begin(how)
                     : refuse(following(), "not every shard has begun to import");
@@ -165,7 +167,8 @@ public final class ImportPlanner {
         }
         return plan.ordering(orders(
                 shard -> shard.isImporting()
-                        && (hasFailed(shard.report()) || !shard.report().cutoverKind().equals(how)),
+                        && (hasFailed(shard.report())
+                                || !shard.report().cutoverKind().equals(how)),
                 report -> hasFailed(report) ? CANCEL : List.of("CUTOVER", how)));
     }
 
@@ -176,7 +179,8 @@ public final class ImportPlanner {
     private String slowestShard() {
         return view.followers().entrySet().stream()
                 .filter(shard -> shard.getValue().report().cutover() != SourceReport.Cutover.NONE)
-                .map(shard -> "shard " + shard.getKey() + ": " + shard.getValue().report().note())
+                .map(shard -> "shard " + shard.getKey() + ": "
+                        + shard.getValue().report().note())
                 .findFirst()
                 .orElse("the shards are replicating the last writes");
     }
@@ -226,7 +230,8 @@ public final class ImportPlanner {
             Predicate<ImportShard> needsOne, Function<SourceReport, List<String>> words) {
         return view.followers().entrySet().stream()
                 .filter(shard -> needsOne.test(shard.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, shard -> words.apply(shard.getValue().report())));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, shard -> words.apply(shard.getValue().report())));
     }
 
     private ImportPlan cuttingOver(String begun, String message) {

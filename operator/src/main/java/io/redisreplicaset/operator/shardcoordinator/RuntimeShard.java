@@ -9,12 +9,15 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.ShardRollout;
+import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.topology.model.Address;
 import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.MasterRecord;
 import io.redisreplicaset.operator.topology.model.NodeStatus;
 import io.redisreplicaset.operator.topology.model.ObservedNode;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,9 +49,10 @@ public record RuntimeShard(
         return Objects.requireNonNullElse(resource.getStatus().phase(), Phase.CREATING);
     }
 
-    /// The shard's `Stalled` condition, if it is true.
+    /// The shard's `Stalled` condition, if it is true. A local shard stores none, so it is also derived.
     Optional<SetCondition> stalled() {
-        return resource.getStatus().conditions().stream()
+        return Stream.of(resource.getStatus(), HealthReport.describe(resource.getStatus(), List.of(), Instant.EPOCH))
+                .flatMap(status -> status.conditions().stream())
                 .filter(each -> each.type() == ConditionType.STALLED && each.status() == ConditionStatus.TRUE)
                 .findFirst();
     }

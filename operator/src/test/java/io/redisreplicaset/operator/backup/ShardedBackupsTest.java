@@ -1,5 +1,4 @@
 package io.redisreplicaset.operator.backup;
-import io.redisreplicaset.operator.api.LastDataLossStatus;
 
 import static io.redisreplicaset.operator.backup.BackupFixtures.backup;
 import static io.redisreplicaset.operator.backup.BackupFixtures.day;
@@ -10,6 +9,7 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupSpec;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupSubject;
+import io.redisreplicaset.operator.api.LastDataLossStatus;
 import io.redisreplicaset.operator.api.MigrationStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
