@@ -41,14 +41,14 @@ def free_ports(count):
     sys.exit("no free ports on loopback")
 
 
-def wait_until(what, condition, pause=0.05):
-    deadline = time.monotonic() + PATIENCE_SECONDS
+def wait_until(what, condition, pause=0.05, seconds=PATIENCE_SECONDS):
+    deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError, Refused):
             if condition():
                 return
         time.sleep(pause)
-    sys.exit(f"gave up after {PATIENCE_SECONDS} s: {what}")
+    sys.exit(f"gave up after {seconds} s: {what}")
 
 
 def local_set_command(folder, port, name, spec):

@@ -16,6 +16,7 @@ from routing import SLOTS
 from sentinels import wait_until
 
 NAME = "orders"
+SETTLE_SECONDS = 300
 UNAVAILABLE = (OSError, Refused)
 
 
@@ -116,7 +117,8 @@ class ShardedSet(ABC):
         return False
 
     def await_settled(self) -> None:
-        wait_until(f"{self.shards} healthy shards with equal shares of the slots", self.is_settled, 0.25)
+        goal = f"{self.shards} healthy shards with equal shares of the slots"
+        wait_until(goal, self.is_settled, 0.25, SETTLE_SECONDS)
 
     def _refresh(self) -> None:
         known = {node.pid: node for node in self.nodes}
