@@ -3,15 +3,12 @@ package io.redisreplicaset.operator.api;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The result of parsing a `RedisReplicaSet` or `RedisShardedSet` YAML file without an API server.
+/// The result of parsing a `RedisReplicaSet` YAML file without an API server.
 ///
 /// Rejects everything that `kubectl apply` would reject, and also unknown fields, which are probably typos.
-public sealed interface Manifest {
+public sealed interface Manifest extends AnyManifest {
     /// A valid manifest, with defaults applied.
     record Accepted(RedisReplicaSet set) implements Manifest {}
-
-    /// A valid manifest of a `RedisShardedSet`, with defaults applied.
-    record Sharded(RedisShardedSet set) implements Manifest {}
 
     /// An invalid manifest, with at least one validation error.
     record Refused(List<Problem> problems) implements Manifest {
@@ -20,13 +17,15 @@ public sealed interface Manifest {
         }
     }
 
-    /// Parses YAML or JSON text that has exactly one set, of either kind, among its documents and list items.
+    /// Parses YAML or JSON text that has exactly one `RedisReplicaSet` among its documents and list items.
     static Manifest read(String yaml) {
         return read(yaml, _ -> {});
     }
 
     /// Like [#read(String)], and passes each other object of the file to `leftOut`, as `Kind/name`.
     static Manifest read(String yaml, Consumer<String> leftOut) {
-        return new ManifestReader().read(yaml, leftOut);
+        return AnyManifest.read(yaml, leftOut) instanceof Manifest manifest
+                ? manifest
+                : new Refused(List.of(new Problem("kind", "RedisReplicaSet", RedisShardedSet.KIND)));
     }
 }

@@ -20,7 +20,7 @@ final class ManifestReader {
 
     private final List<Problem> problems = new ArrayList<>();
 
-    Manifest read(String yaml, Consumer<String> leftOut) {
+    AnyManifest read(String yaml, Consumer<String> leftOut) {
         try {
             List<JsonNode> objects = ManifestObjects.read(yaml);
             JsonNode set = onlySet(objects);
@@ -64,7 +64,7 @@ final class ManifestReader {
         return object.path("kind").asText("");
     }
 
-    private Manifest validate(JsonNode document, List<JsonNode> others) {
+    private AnyManifest validate(JsonNode document, List<JsonNode> others) {
         // A stray `---` must not silently cut off the rest of the spec.
         if (others.stream().anyMatch(other -> kind(other).isEmpty())) {
             problems.add(new Problem("the file", "a kind in every document", "a document without one"));
@@ -85,7 +85,7 @@ final class ManifestReader {
         return kind(object).equals(RedisShardedSet.KIND);
     }
 
-    private Manifest shardedSet(JsonNode document) {
+    private AnyManifest shardedSet(JsonNode document) {
         RedisShardedSet set = new RedisShardedSet();
         set.setMetadata(metadata(document.path("metadata")));
         JsonNode spec = document.path("spec");
@@ -95,7 +95,7 @@ final class ManifestReader {
         } catch (ManifestException unreadable) {
             problems.add(unreadable.problem());
         }
-        return problems.isEmpty() ? new Manifest.Sharded(set) : new Manifest.Refused(problems);
+        return problems.isEmpty() ? new AnyManifest.Sharded(set) : new Manifest.Refused(problems);
     }
 
     private Manifest replicaSet(JsonNode document) {

@@ -13,7 +13,7 @@
 /// | [RedisReplicaSetSpec] | the desired state, with defaults; annotated with the CRD's validation rules |
 /// | [SpecReader] | applies the schema's defaults; reports unreadable fields as problems instead of throwing |
 /// | [SpecRules] | repeats the CRD's validation, for objects that the API server let through |
-/// | [Manifest] | a manifest file, validated as by `kubectl apply` |
+/// | [Manifest], [AnyManifest] | a manifest file, validated as by `kubectl apply` |
 /// | [RedisReplicaSetStatus] | the observed state, and the failover protocol's persistent state |
 /// | `ConfigValues` | converts numbers, booleans and quantities in `spec.config` to redis.conf syntax |
 /// | [Bounds], [ConfigKeys] | numeric limits; redis.conf directives that users may not set |

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.redisreplicaset.operator.api.AnyManifest;
 import io.redisreplicaset.operator.api.Manifest;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -92,10 +93,10 @@ final class SpecFile {
             return new Reading.Refused(content.text());
         }
         List<String> leftOut = new ArrayList<>();
-        return switch (Manifest.read(content.text(), leftOut::add)) {
+        return switch (AnyManifest.read(content.text(), leftOut::add)) {
             case Manifest.Refused(List<Problem> problems) ->
                 new Reading.Refused(file + ": " + Problem.sentences(problems));
-            case Manifest.Sharded(RedisShardedSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
+            case AnyManifest.Sharded(RedisShardedSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
             case Manifest.Accepted(RedisReplicaSet set) -> accept(set, LocalRules.problems(set, accepted), leftOut);
         };
     }

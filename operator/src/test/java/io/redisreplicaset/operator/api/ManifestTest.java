@@ -135,6 +135,20 @@ final class ManifestTest {
                 .startsWith("metadata.name: wanted a DNS label");
     }
 
+    @Test
+    void only_the_reader_of_both_kinds_accepts_a_sharded_set() {
+        String sharded = """
+                apiVersion: redisreplicaset.io/v1alpha1
+                kind: RedisShardedSet
+                metadata: {name: orders}
+                spec: {shards: 3}
+                """;
+        Problem wrongKind = new Problem("kind", "RedisReplicaSet", "RedisShardedSet");
+
+        assertThat(AnyManifest.read(sharded)).isInstanceOf(AnyManifest.Sharded.class);
+        assertThat(Manifest.read(sharded)).isEqualTo(new Manifest.Refused(List.of(wrongKind)));
+    }
+
     private static String refusal(String rest) {
         return refusals("""
                 apiVersion: redisreplicaset.io/v1alpha1
@@ -145,7 +159,6 @@ final class ManifestTest {
 
     private static String refusals(String yaml) {
         return switch (Manifest.read(yaml)) {
-            case Manifest.Sharded sharded -> throw new AssertionError("accepted " + sharded.set());
             case Manifest.Accepted accepted -> throw new AssertionError("accepted " + accepted.set());
             case Manifest.Refused refused ->
                 String.join(

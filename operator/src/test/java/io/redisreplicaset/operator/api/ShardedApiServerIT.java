@@ -60,7 +60,7 @@ final class ShardedApiServerIT {
     void both_refuse_and_name_the_field(String name, String spec, String field) {
         assertThatThrownBy(resource(name, spec).fieldValidation(FieldValidateable.Validation.STRICT)::create)
                 .hasMessageContaining(field);
-        assertThat(Manifest.read(manifest(name, spec)))
+        assertThat(AnyManifest.read(manifest(name, spec)))
                 .isInstanceOfSatisfying(
                         Manifest.Refused.class,
                         refused -> assertThat(refused.problems().getFirst().field())
@@ -71,7 +71,7 @@ final class ShardedApiServerIT {
     void both_apply_the_same_defaults() {
         String longest = "a".repeat(Bounds.SHARDED_SET_NAME_CHARS);
         var stored = resource(longest, "{shards: 64}").dryRun().create();
-        RedisShardedSet read = ((Manifest.Sharded) Manifest.read(manifest(longest, "{shards: 64}"))).set();
+        RedisShardedSet read = ((AnyManifest.Sharded) AnyManifest.read(manifest(longest, "{shards: 64}"))).set();
 
         assertThat(new JsonMapper().convertValue(stored, RedisShardedSet.class).getSpec())
                 .isEqualTo(read.getSpec());

@@ -59,7 +59,6 @@ final class SampleObjectsTest {
                 set.getMetadata().setUid("2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1");
                 yield set;
             }
-            case Manifest.Sharded _ -> throw new AssertionError(sample + " is a sharded set");
             case Manifest.Refused refused -> throw new AssertionError(sample + " is refused: " + refused.problems());
         };
     }

@@ -2,10 +2,10 @@ package io.redisreplicaset.operator.shardcoordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.AnyManifest;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
-import io.redisreplicaset.operator.api.Manifest;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -89,7 +89,7 @@ final class FakeShardedSet implements ShardedSetRuntime {
     void apply(String spec) {
         String yaml = "{apiVersion: redisreplicaset.io/v1alpha1, kind: RedisShardedSet, metadata: {name: catalog},"
                 + " spec: {" + spec + "}}";
-        set = ((Manifest.Sharded) Manifest.read(yaml)).set();
+        set = ((AnyManifest.Sharded) AnyManifest.read(yaml)).set();
         set.getMetadata().setGeneration(++serial);
         signalChange();
     }
