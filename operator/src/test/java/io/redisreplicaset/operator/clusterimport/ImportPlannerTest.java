@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.ClusterSourceStatus;
 import io.redisreplicaset.operator.api.ClusterSourceStatus.Master;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.clusterimport.SourceSurvey.Kind;
 import io.redisreplicaset.operator.sharding.SlotLayout;
 import io.redisreplicaset.operator.sharding.SlotRanges;
@@ -38,7 +39,9 @@ final class ImportPlannerTest {
 
     private final Map<String, String> annotations = new HashMap<>();
     private final Map<Integer, ImportShard> shards = new HashMap<>(Map.of(0, following("a"), 1, following("b")));
-    private @Nullable SourceSpec spec = new SourceSpec("c", 6379, null, null, null);
+    private @Nullable SourceSpec spec = SpecYaml.shardedSet("orders", "{shards: 2, source: {host: c}}")
+            .getSpec()
+            .source();
     private List<SourceNode> nodes = List.of(B, node("c", "-", 1), A);
     private List<String> failures = List.of();
     private int unsavedNodes;
