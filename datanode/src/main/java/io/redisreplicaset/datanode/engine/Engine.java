@@ -371,6 +371,8 @@ public final class Engine {
         return prefetch.prefetch(client, buffer, from, to);
     }
 
+public PipelinePrefetcher prefetcher() { return prefetch; }
+
     /// Runs one request.
     ///
     /// @return whether the client's next request may run; false if the client is now blocked, postponed or closing

@@ -23,6 +23,7 @@ public final class Database {
     private final int index;
     private final Memory memory;
     private final KeyHash hashing;
+private final KeyHashCache hashCache;
     private final Records records;
     private final KeyViews views;
     private final AccessClock access;
@@ -39,6 +40,7 @@ public final class Database {
         this.index = index;
         this.memory = parts.memory();
         this.hashing = parts.hashing();
+this.hashCache = parts.hashCache();
         this.records = parts.records();
         this.views = parts.views();
         this.access = parts.access();
@@ -147,7 +149,7 @@ public final class Database {
 
     /// Looks up a key, even if it has expired; null if it does not exist.
     public @Nullable StoredKey find(byte[] key, int offset, int length) {
-        int hash = hashing.hash(key, offset, length);
+        int hash = hashCache.hash(key, offset, length);
         long slot = table.find(hash, key, offset, length);
         return slot == 0 ? null : views.next().of(table.record(slot), hash);
     }
@@ -169,6 +171,8 @@ public final class Database {
     int hash(byte[] key, int offset, int length) {
         return hashing.hash(key, offset, length);
     }
+
+KeyHashCache hashCache() { return hashCache; }
 
     /// Prefetches keys into the CPU cache.
     ///
@@ -249,7 +253,7 @@ public final class Database {
     ///
     /// @param expireAt the expiry time, [StoredKey#NO_EXPIRY] or [StoredKey#SAME_EXPIRY]
     StoredKey put(byte[] key, int offset, int length, Encoding encoding, int valueLength, long expireAt) {
-        int hash = hashing.hash(key, offset, length);
+        int hash = hashCache.hash(key, offset, length);
         long slot = table.find(hash, key, offset, length);
         if (slot == 0) {
             long end = expireAt == StoredKey.SAME_EXPIRY ? StoredKey.NO_EXPIRY : expireAt;
@@ -312,7 +316,7 @@ public final class Database {
 
     /// Sets a key to a string that is already in a separate allocation. Frees the old value.
     StoredKey putExternal(byte[] key, int offset, int length, int value, int valueLength, long expireAt) {
-        int hash = hashing.hash(key, offset, length);
+        int hash = hashCache.hash(key, offset, length);
         long slot = table.find(hash, key, offset, length);
         StoredKey stored = slot == 0 ? null : views.next().of(table.record(slot), hash);
         long keptEnd = stored == null ? StoredKey.NO_EXPIRY : stored.expireAtMillis();

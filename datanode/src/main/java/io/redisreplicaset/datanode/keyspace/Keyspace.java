@@ -29,8 +29,7 @@ public final class Keyspace {
         this(
                 new KeyspaceParts(
                         memory,
-                        hashing,
-                        values,
+                        hashing, new KeyHashCache(hashing), values,
                         records,
                         new KeyViews(memory),
                         new AccessClock(random),
@@ -57,6 +56,8 @@ public final class Keyspace {
     public Memory memory() {
         return parts.memory();
     }
+
+public KeyHashCache hashCache() { return parts.hashCache(); }
 
     /// Returns what is needed to build a value before it is stored under a key: the allocator, the hash function and
     /// the encoding limits.

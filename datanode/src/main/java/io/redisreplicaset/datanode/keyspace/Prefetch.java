@@ -18,7 +18,7 @@ import io.redisreplicaset.datanode.value.StreamValue;
 /// ```
 public final class Prefetch {
     /// The maximum number of keys per batch; further keys are not prefetched.
-    private static final int MAX_KEYS = 64;
+    static final int MAX_KEYS = 64;
 
     private static final int NO_ELEMENT = -1;
 
@@ -62,8 +62,10 @@ public final class Prefetch {
     /// gain comes from loading several keys in parallel.
     public void run(Database database, byte[] buffer) {
         if (count > 1) {
+KeyHashCache cache = database.hashCache(); cache.begin(buffer);
             for (int i = 0; i < count; i++) {
                 hashes[i] = database.hash(buffer, keyOffsets[i], keyLengths[i]);
+cache.add(keyOffsets[i], keyLengths[i], hashes[i]);
             }
             database.prefetch(hashes, count, records);
             if (fetchRoots()) {

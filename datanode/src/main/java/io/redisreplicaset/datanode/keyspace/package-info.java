@@ -7,6 +7,7 @@
 /// | [Database] | the keys of one database, of any type |
 /// | [Strings] | writes to string values |
 /// | [Prefetch] | prefetches the keys of upcoming commands into the CPU cache |
+/// | [KeyHashCache] | the hashes of prefetched keys |
 /// | [BatchScan] | scans keys in prefetched batches |
 /// | [StringBatchInserter] | inserts string keys in batches |
 /// | [ChunkedStringBuilder] | builds a long string from chunks |

@@ -28,7 +28,8 @@ public final class Request {
     private int count;
     private int[] offsets = new int[8];
     private int[] lengths = new int[8];
-    private int rawOffset;
+    private long argumentBytes;
+private int rawOffset;
     private int rawLength;
     private boolean isCanonical;
     private boolean hasOffHeap;
@@ -68,6 +69,7 @@ public final class Request {
         buffer = source;
         count = 0;
         rawLength = 0;
+argumentBytes = 0;
         isCanonical = false;
         hasOffHeap = false;
     }
@@ -79,6 +81,7 @@ public final class Request {
         }
         offsets[count] = offset;
         lengths[count++] = length;
+argumentBytes += length;
     }
 
     /// Records where the request's raw bytes are in the buffer. `large` lists the arguments that are stored off-heap.
@@ -100,6 +103,7 @@ public final class Request {
         }
         buffer = NOTHING;
         count = 0;
+argumentBytes = 0;
     }
 
     /// Number of arguments, the command's name included.
@@ -301,6 +305,7 @@ public final class Request {
 
     /// Bytes that the arguments take in the buffer.
     public long heapBytes() {
+if (!hasOffHeap) { return argumentBytes; }
         long total = 0;
         for (int i = 0; i < count; i++) {
             total += bufferedLength(i);
@@ -309,12 +314,7 @@ public final class Request {
     }
 
     /// The total length of all arguments, used to enforce limits.
-    public long argumentBytes() {
-        long total = 0;
-        for (int i = 0; i < count; i++) {
-            total += lengths[i];
-        }
-        return total;
+    public long argumentBytes() { return argumentBytes;
     }
 
     static byte lower(byte b) {

@@ -9,7 +9,7 @@
 /// |---|---|
 /// | [RequestParser], [Request] | parses requests; one request |
 /// | `OffHeapReceiver`, `OffHeapArgument` | receives large arguments off-heap; one such argument |
-/// | [RequestPeeker], [PrefetchHook] | peeks at pipelined requests; the hook that prefetches for them |
+/// | [RequestBatch], [PrefetchHook] | parses pipelined requests ahead; the hook that prefetches for them |
 /// | [RespWriter], [RespOverflowException] | encodes replies; a reply that is too large |
 /// | [MapWriter] | writes a map and counts its fields |
 /// | [ReplyParser], [RespValue] | parses replies; one parsed reply |

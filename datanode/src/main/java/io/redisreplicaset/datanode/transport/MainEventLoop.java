@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.transport;
+import java.util.Deque;
+import io.redisreplicaset.datanode.resp.RequestBatch;
+import java.util.ArrayDeque;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -39,7 +42,8 @@ public final class MainEventLoop {
     private final QueryBufferPool queryBufferPool = new QueryBufferPool();
     private final PrewarmedConnections spareUpstream = new PrewarmedConnections(this);
     private final List<Unflushed> unflushed = new ArrayList<>();
-    private @Nullable Throwable failure;
+    private final Deque<RequestBatch> idleBatches = new ArrayDeque<>();
+private @Nullable Throwable failure;
     private volatile boolean isStopping;
     private final Clock clock;
     private volatile long iterationEndNanos;
@@ -117,6 +121,11 @@ public final class MainEventLoop {
     public byte[] scratch() {
         return scratch;
     }
+
+/// All connections share one batch. A second one exists for the requests that are served during a long script.
+public RequestBatch borrowBatch() { return idleBatches.isEmpty() ? new RequestBatch() : idleBatches.pop(); }
+
+public void returnBatch(RequestBatch batch) { batch.clear(); idleBatches.push(batch); }
 
     public ReplyBatch replies() {
         return replies;

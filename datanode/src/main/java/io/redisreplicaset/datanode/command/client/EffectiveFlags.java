@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record EffectiveFlags(CommandSpec spec, @Nullable Transaction transaction) {
     /// The transaction that this request runs; null unless it is EXEC.
     public @Nullable Transaction executed() {
-        return spec.has(CommandFlag.EXECUTES) ? transaction : null;
+        return transaction != null && spec.has(CommandFlag.EXECUTES) ? transaction : null;
     }
 
     /// Whether the command, or for EXEC any queued command, has the flag.

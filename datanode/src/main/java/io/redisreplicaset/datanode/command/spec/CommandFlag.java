@@ -65,9 +65,7 @@ public enum CommandFlag {
     }
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
-    /// This flag's bit in a flag mask. Masks are never persisted, so using the ordinal is safe.
-    @SuppressWarnings("EnumOrdinal")
-    private final int bit = 1 << ordinal();
+    
 
     /// Whether `COMMAND INFO` reports this flag. As in Redis, some flags are hidden.
     public boolean isReported() {
@@ -92,7 +90,8 @@ public enum CommandFlag {
         return wireName;
     }
 
-    public int bit() {
-        return bit;
-    }
+/// This flag's bit in a flag mask, which is never persisted. Unlike a field, the ordinal is a constant to
+/// the JIT.
+@SuppressWarnings("EnumOrdinal")
+public int bit() { return 1 << ordinal(); }
 }

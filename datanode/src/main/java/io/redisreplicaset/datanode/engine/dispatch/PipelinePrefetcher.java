@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.dispatch;
+import io.redisreplicaset.datanode.resp.RequestBatch;
 
 import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
@@ -7,7 +8,6 @@ import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.Prefetch;
 import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.resp.RequestPeeker;
 import java.util.function.IntConsumer;
 
 /// Prefetches the keys of pipelined requests into the CPU cache before they run, so that their cache misses overlap. It
@@ -21,10 +21,13 @@ public final class PipelinePrefetcher {
 
     private final Keyspace keyspace;
     private final CommandTable commands;
-    private final RequestPeeker peeker = new RequestPeeker();
+    private final RequestBatch ahead = new RequestBatch();
     private final IntConsumer noteKey = this::noteKey;
 
     private final Prefetch keys;
+
+/// The request whose keys are being collected.
+private Request request = new Request();
 
     public PipelinePrefetcher(Keyspace keyspace, CommandTable commands) {
         this.keyspace = keyspace;
@@ -32,29 +35,34 @@ public final class PipelinePrefetcher {
         this.keys = new Prefetch(keyspace.memory());
     }
 
-    /// Prefetches the keys of the next requests in `buffer[from, to)`.
-    ///
-    /// @return the index of the first request that was not examined
-    public int prefetch(Client client, byte[] buffer, int from, int to) {
-        if (keyspace.memory().usedBytes() < MIN_BYTES) {
-            return to;
-        }
-        int next = from;
-        while (keys.size() < KEYS_PER_BATCH && next < to) {
-            int end = peeker.next(buffer, next, to);
-            if (end < 0) {
-                next = to;
-                break;
-            }
-            noteKeys(peeker.request());
-            next = end;
-        }
-        peeker.releaseBuffer();
-        keys.run(keyspace.database(client.database()), buffer);
-        return next;
-    }
+/// Prefetches the keys of the next requests in `buffer[from, to)`, for a caller that has its own parser.
+///
+/// @return the position of the first request that was not examined
+public int prefetch(Client client, byte[] buffer, int from, int to) {
+if (keyspace.memory().usedBytes() < MIN_BYTES) { return to; }
+ahead.parse(buffer, from, to);
+int next = prefetch(client, ahead, 0);
+int position = next == ahead.size() && !ahead.isFull() ? to : ahead.start(next);
+ahead.clear();
+forgetHashes();
+return position;
+}
 
-    private void noteKeys(Request request) {
+/// Prefetches the keys of the batch's requests from index `first` on. Lookups of these keys reuse their hashes, so
+/// the batch's buffer must not change until [#forgetHashes].
+///
+/// @return the index of the first request that was not examined
+public int prefetch(Client client, RequestBatch batch, int first) {
+if (keyspace.memory().usedBytes() < MIN_BYTES) { return batch.size(); }
+int next = first;
+while (keys.size() < KEYS_PER_BATCH && next < batch.size()) { request = batch.request(next++); noteKeys(); }
+keys.run(keyspace.database(client.database()), batch.buffer());
+return next;
+}
+
+public void forgetHashes() { keyspace.hashCache().clear(); }
+
+    private void noteKeys() {
         Command command = commands.find(request);
         CommandSpec spec = command == null ? null : command.spec();
         if (spec == null || !spec.acceptsArity(request.count())) {
@@ -69,6 +77,6 @@ public final class PipelinePrefetcher {
     }
 
     private void noteKey(int position) {
-        keys.add(peeker.request().offset(position), peeker.request().length(position));
+        keys.add(request.offset(position), request.length(position));
     }
 }

@@ -34,6 +34,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private final MainEventLoop mainLoop;
     private final RequestParser parser = new RequestParser(this::allocateArgument);
     private final QueryBuffer pending;
+private final RequestRunner runner;
     private final OutputBufferLimiter outputGuard;
     private final SessionHandoff handoff;
     private final ReadSwitch readSwitch = new ReadSwitch();
@@ -60,7 +61,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
         this.mainLoop = mainLoop;
         this.pending = new QueryBuffer(
                 engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
-        this.outputGuard = new OutputBufferLimiter(engine);
+        this.runner = new RequestRunner(engine, mainLoop, parser, this::isClosing);
+this.outputGuard = new OutputBufferLimiter(engine);
     }
 
     @Override
@@ -150,32 +152,9 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     ///
     /// @return the number of bytes consumed
     private int runRequests(Client itsClient, byte[] buffer, int to) {
-        engine.beginBurst(itsClient);
-        int at = 0;
-        try {
-            long maxBulkBytes = engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES);
-            boolean goesOn = true;
-            int prefetchedTo = 0;
-            while (goesOn && at < to) {
-                if (at >= prefetchedTo) {
-                    prefetchedTo = engine.prefetch(itsClient, buffer, at, to);
-                }
-                // Set the limits for every request, because the previous one may have been an AUTH that raises them.
-                parser.limits(maxBulkBytes, itsClient.isAuthenticated());
-                goesOn = parser.parse(buffer, at, to);
-                if (goesOn) {
-                    at += parser.consumed();
-                    goesOn = engine.run(itsClient, parser.request()) && !isClosing;
-                }
-            }
-        } catch (RespProtocolException broken) {
-            engine.protocolError(itsClient, String.valueOf(broken.getMessage()));
-            at = to;
-        }
-        engine.endBurst(itsClient);
-        parser.releaseRequest();
-        handoff.endOfBurst(context, itsClient);
-        return at;
+        int used = runner.run(itsClient, buffer, to);
+handoff.endOfBurst(context, itsClient);
+return used;
     }
 
     private void runPending(Client itsClient) {

@@ -16,6 +16,7 @@
 /// | `SessionHandoff`, `HandoffBuffer` | hands a session off to the next master; its state and unexecuted requests |
 /// | `HandoffReturnHandler` | returns a client to its proxy |
 /// | `DrainClosePolicy`, `LingeringCloseHandler` | when to close a handed-off connection; loses no replies |
+/// | [RequestRunner] | parses the input of a session and runs its requests |
 @NullMarked
 package io.redisreplicaset.datanode.transport.client;
 
