@@ -13,7 +13,9 @@ final class AddressSpace implements AutoCloseable {
     private final MemorySegment data;
     private final MemorySegment spans;
     private final MemorySegment directory;
-    private long opened;
+    private final Region dataRegion;
+private final Region spansRegion;
+private long opened;
 
     /// @param capacity the bytes to reserve for data; rounded up to a multiple of 64 MiB, or of 64 KiB for
     ///     capacities below 64 MiB
@@ -25,9 +27,11 @@ final class AddressSpace implements AutoCloseable {
         this.data = reservation.segment().asSlice(0, dataBytes);
         this.spans = reservation.segment().asSlice(dataBytes, spanBytes);
         this.directory = reservation.segment().asSlice(dataBytes + spanBytes, directoryBytes);
-    }
+this.dataRegion = new Region(data);
+this.spansRegion = new Region(spans);
+}
 
-    private static long up(long bytes, long unit) {
+private static long up(long bytes, long unit) {
         return (bytes + unit - 1) / unit * unit;
     }
 
@@ -35,9 +39,9 @@ final class AddressSpace implements AutoCloseable {
         return data;
     }
 
-    MemorySegment spans() {
-        return spans;
-    }
+Region dataRegion() { return dataRegion; }
+
+Region spans() { return spansRegion; }
 
     MemorySegment directory() {
         return directory;
@@ -83,6 +87,6 @@ final class AddressSpace implements AutoCloseable {
 
     @Override
     public void close() {
-        reservation.close();
+        dataRegion.close(); spansRegion.close(); reservation.close();
     }
 }

@@ -34,14 +34,11 @@ public class Memory implements DataReader, AutoCloseable {
     /// The prefetch limit per allocation. The CPU's own prefetcher handles longer sequential reads.
     private static final int MAX_TOUCHED_BYTES = 4 * CACHE_LINE_BYTES;
 
-    private static final ValueLayout.OfShort SHORT =
-            ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    private static final ValueLayout.OfByte BYTE = ValueLayout.JAVA_BYTE;
+    
 
     private final AddressSpace addresses;
     private final MemorySegment data;
+private final Region region;
     private final int unitShift;
     private final Spans spans;
     private final CopyOnWriteBlocks copyOnWrite;
@@ -69,6 +66,7 @@ public class Memory implements DataReader, AutoCloseable {
     Memory(AddressSpace addresses) {
         this.addresses = addresses;
         this.data = addresses.data();
+this.region = addresses.dataRegion();
         this.unitShift = data.byteSize() > DEFAULT_CAPACITY ? 4 : 3;
         SpanTable table = new SpanTable(addresses.spans());
         this.spans = new Spans(addresses, table);
@@ -85,18 +83,7 @@ public class Memory implements DataReader, AutoCloseable {
         return new Memory(addresses(capacity));
     }
 
-    /// Uses each kind of off-heap access once. The JVM links them on first use, which would delay the first write
-    /// by milliseconds. Thread-safe.
-    public static void linkAccessors() {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment scratch = arena.allocate(Long.BYTES);
-            scratch.set(BYTE, 0, scratch.get(BYTE, 0));
-            scratch.set(SHORT, 0, scratch.get(SHORT, 0));
-            scratch.set(INT, 0, scratch.get(INT, 0));
-            scratch.set(LONG, 0, scratch.get(LONG, 0));
-            MemorySegment.copy(new byte[Long.BYTES], 0, scratch, BYTE, 0, Long.BYTES);
-        }
-    }
+
 
     static AddressSpace addresses(long capacity) {
         if (capacity > MAX_CAPACITY) {
@@ -146,34 +133,34 @@ public class Memory implements DataReader, AutoCloseable {
 
     @Override
     public byte getByte(long at) {
-        return data.get(BYTE, at);
+        return region.getByte(at);
     }
 
     @Override
     public short getShort(long at) {
-        return data.get(SHORT, at);
+        return region.getShort(at);
     }
 
     @Override
     public int getInt(long at) {
-        return data.get(INT, at);
+        return region.getInt(at);
     }
 
     @Override
     public long getLong(long at) {
-        return data.get(LONG, at);
+        return region.getLong(at);
     }
 
     @Override
     public void copyOut(long from, byte[] to, int offset, int length) {
-        MemorySegment.copy(data, BYTE, from, to, offset, length);
+        region.copyOut(from, to, offset, length);
     }
 
     @Override
     public void prefetch(int[] references, int from, int to) {
         long sum = 0;
         for (int i = from; i < to; i++) {
-            sum += data.get(BYTE, at(references[i]));
+            sum += region.getByte(at(references[i]));
         }
         touched = sum;
     }
@@ -186,7 +173,7 @@ public class Memory implements DataReader, AutoCloseable {
             long at = at(references[i]);
             long end = at == 0 ? 0 : at + Math.min(allocator.sizeOf(references[i]), MAX_TOUCHED_BYTES);
             for (long line = (at | (CACHE_LINE_BYTES - 1)) + 1; line < end; line += CACHE_LINE_BYTES) {
-                sum += data.get(BYTE, line);
+                sum += region.getByte(line);
             }
         }
         touched = sum;
@@ -202,32 +189,32 @@ public class Memory implements DataReader, AutoCloseable {
     }
 
     public void putByte(long at, byte value) {
-        data.set(BYTE, at, value);
+        region.putByte(at, value);
     }
 
     public void putShort(long at, short value) {
-        data.set(SHORT, at, value);
+        region.putShort(at, value);
     }
 
     public void putInt(long at, int value) {
-        data.set(INT, at, value);
+        region.putInt(at, value);
     }
 
     public void putLong(long at, long value) {
-        data.set(LONG, at, value);
+        region.putLong(at, value);
     }
 
     public void copyIn(byte[] from, int offset, long to, int length) {
-        MemorySegment.copy(from, offset, data, BYTE, to, length);
+        region.copyIn(from, offset, to, length);
     }
 
     /// Copies bytes within this memory. The ranges may overlap.
     public void copy(long from, long to, long length) {
-        MemorySegment.copy(data, from, data, to, length);
+        region.copy(from, to, length);
     }
 
     public void fill(long at, long length, byte value) {
-        data.asSlice(at, length).fill(value);
+        region.fill(at, length, value);
     }
 
     // --- allocations ---

@@ -1,7 +1,5 @@
 package io.redisreplicaset.datanode.memory;
 
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 
 /// The allocator's metadata, stored apart from the data. Each span (64 KiB slab) has a 512-byte entry with its size
 /// class, a bitmap of its free slots, and linked-list pointers.
@@ -17,8 +15,7 @@ final class SpanTable {
     static final int RUN = -2;
     static final int BLOCK_COPIES = -3;
 
-    private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-    private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
+    
     private static final int CLASS = 0;
     private static final int COUNT = 4;
     private static final int NEXT = 8;
@@ -32,18 +29,18 @@ final class SpanTable {
     /// size class reaches this limit.
     static final int MAX_SLOTS = (ENTRY - BITS) * Byte.SIZE;
 
-    private final MemorySegment entries;
+    private final Region entries;
 
-    SpanTable(MemorySegment entries) {
+    SpanTable(Region entries) {
         this.entries = entries;
     }
 
     private int get(int span, int field) {
-        return entries.get(INT, (long) span * ENTRY + field);
+        return entries.getInt((long) span * ENTRY + field);
     }
 
     private void set(int span, int field, int value) {
-        entries.set(INT, (long) span * ENTRY + field, value);
+        entries.putInt((long) span * ENTRY + field, value);
     }
 
     int sizeClass(int span) {
@@ -94,11 +91,11 @@ final class SpanTable {
     }
 
     private long word(int span, int word) {
-        return entries.get(LONG, (long) span * ENTRY + BITS + (long) word * Long.BYTES);
+        return entries.getLong((long) span * ENTRY + BITS + (long) word * Long.BYTES);
     }
 
     private void word(int span, int word, long bits) {
-        entries.set(LONG, (long) span * ENTRY + BITS + (long) word * Long.BYTES, bits);
+        entries.putLong((long) span * ENTRY + BITS + (long) word * Long.BYTES, bits);
     }
 
     /// Marks the first free slot of a span (64 KiB slab) as used, and returns its index. The span must not be full.

@@ -9,6 +9,7 @@
 /// | [SnapshotView] | the data of a snapshot, for another thread |
 /// | [DataReader] | the read interface shared by live data and snapshots |
 /// | `Allocator`, `SizeClasses` | allocations by size class in spans of 64 KiB, larger ones as runs of spans |
+/// | `Region` | the main thread's bounds-checked reads and writes |
 /// | `Spans`, `SpanTable` | which spans are free, which are resident; per-span metadata |
 /// | `SharedRuns` | large values that sockets, the replication stream or the AOF still read |
 /// | `PagePrefaulter` | chooses the pages that a background thread prefaults |
