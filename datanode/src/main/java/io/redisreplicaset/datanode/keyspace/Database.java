@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.slots.SlotSet;
 import io.redisreplicaset.datanode.structure.Databases;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.structure.LinearHashTable;
@@ -80,6 +81,11 @@ this.hashCache = parts.hashCache();
     /// The number of keys in a hash slot, hidden or not; 0 outside cluster mode.
     public int keysInSlot(int hashSlot) {
         return slotCounts.keysIn(hashSlot);
+    }
+
+    /// Like [#keysInSlot], for several slots.
+    public long keysIn(SlotSet slots) {
+        return slotCounts.keysIn(slots);
     }
 
     public boolean isHidden(StoredKey key) {

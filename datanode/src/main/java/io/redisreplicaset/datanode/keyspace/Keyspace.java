@@ -93,10 +93,7 @@ public KeyHashCache hashCache() { return parts.hashCache(); }
 
     /// The number of keys in these hash slots, in all databases and hidden or not.
     public long keysIn(SlotSet slots) {
-        return databases.stream()
-                .filter(database -> database.size() > 0)
-                .flatMapToLong(database -> slots.stream().mapToLong(database::keysInSlot))
-                .sum();
+        return databases.stream().mapToLong(database -> database.keysIn(slots)).sum();
     }
 
     public SlotFilter slotFilter() {

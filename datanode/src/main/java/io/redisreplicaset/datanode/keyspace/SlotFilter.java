@@ -10,6 +10,7 @@ import java.util.BitSet;
 /// - A *pinned* key must not be expired or evicted, because it is hidden or its slot is being handed over.
 public final class SlotFilter {
     private boolean isEnabled;
+    private SlotSet hiddenSlots = SlotSet.EMPTY;
     private BitSet hidden = new BitSet();
     private BitSet held = new BitSet();
 
@@ -19,10 +20,15 @@ public final class SlotFilter {
         return isEnabled;
     }
 
-    void update(SlotSet hiddenSlots, SlotSet heldSlots) {
+    void update(SlotSet nextHidden, SlotSet nextHeld) {
         isEnabled = true;
-        hidden = hiddenSlots.toBitSet();
-        held = heldSlots.toBitSet();
+        hiddenSlots = nextHidden;
+        hidden = nextHidden.toBitSet();
+        held = nextHeld.toBitSet();
+    }
+
+    SlotSet hiddenSlots() {
+        return hiddenSlots;
     }
 
     public boolean hides(byte[] key) {

@@ -38,6 +38,41 @@ final class HiddenKeysTest {
     }
 
     @Test
+    void randomkey_searches_among_many_hidden_keys_in_slices() {
+        for (int i = 0; i < 10_000; i++) {
+            shard.node.fromUpstream("SET", "{a}" + i, "1");
+        }
+        // Expired, but a pause keeps it stored, so the search finds nothing and takes all its slices.
+        client.sendPipeline("SET b 1 PX 1", "CLIENT PAUSE 60000 WRITE");
+        shard.node.advanceTime(10);
+        assertThat(replyAfterSlices(shard.waiting("RANDOMKEY"))).isEqualTo("nil");
+        assertThat(shard.ask("EVAL_RO", "return redis.call('randomkey')", "0")).isEqualTo("nil");
+
+        client.sendPipeline("CLIENT UNPAUSE", "SET c 1");
+        assertThat(client.send("RANDOMKEY") + replyAfterSlices(client)).isEqualTo("\"c\"");
+    }
+
+    private String replyAfterSlices(ClientUnderTest searching) {
+        for (int i = 0; i < 100; i++) {
+            shard.node.runIteration();
+        }
+        return searching.received();
+    }
+
+    @Test
+    void the_count_of_a_slot_range_is_the_sum_of_its_slots() {
+        Keyspace keyspace = shard.node.core.dataset().keyspace();
+        for (int i = 0; i < 5000; i++) {
+            shard.node.fromUpstream("SET", "k" + i, "1");
+        }
+        for (int first = 0; first < 300; first++) {
+            SlotSet slots = SlotSet.of(first, 3 * first).union(SlotSet.of(16_383 - first, 16_383));
+            long sum = slots.stream().map(keyspace.database(0)::keysInSlot).sum();
+            assertThat(keyspace.keysIn(slots)).as(slots.toString()).isEqualTo(sum);
+        }
+    }
+
+    @Test
     void hidden_keys_and_fields_expire_only_once_their_slot_is_served() {
         shard.node.fromUpstream("SET", "a", "1", "PX", "10");
         shard.node.fromUpstream("HSET", "{a}h", "f", "1");

@@ -113,30 +113,9 @@ final class ScanCommands {
         }
         long visible = in.database().visibleSize();
         if (visible > 0 && visible < in.database().size()) {
-            replyNextVisibleKey(in);
+            VisibleKeySearch.reply(in);
         } else {
             in.reply().nil();
-        }
-    }
-
-    /// The fallback of RANDOMKEY for a shard that stores mostly hidden keys: scans on from a random bucket.
-    private static void replyNextVisibleKey(Invocation in) {
-        List<byte[]> found = new ArrayList<>();
-        // One step turns any number into a valid cursor, to which the scan returns after a full cycle.
-        long start = in.database().scan(ThreadLocalRandom.current().nextLong(), _ -> {});
-        long cursor = start;
-        do {
-            in.spend(1);
-            cursor = in.database().scan(cursor, key -> {
-                if (found.isEmpty() && isVisible(in, key)) {
-                    found.add(key.bytes());
-                }
-            });
-        } while (cursor != start && found.isEmpty());
-        if (found.isEmpty()) {
-            in.reply().nil();
-        } else {
-            in.reply().bulk(found.getFirst());
         }
     }
 

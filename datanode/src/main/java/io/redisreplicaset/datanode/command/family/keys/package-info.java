@@ -5,6 +5,7 @@
 /// | [KeyCommands] | DEL, RENAME, COPY, TYPE and similar |
 /// | `ExpiryCommands` | EXPIRE, TTL and similar |
 /// | `ScanCommands` | SCAN, KEYS, RANDOMKEY |
+/// | `VisibleKeySearch` | RANDOMKEY on a shard whose keys are mostly hidden |
 /// | `ObjectCommands` | OBJECT |
 /// | `PayloadReply` | DUMP's reply, off the heap if it is large |
 /// | `DumpCommands`, `RestoredValue` | DUMP and RESTORE; the value that RESTORE decodes |
