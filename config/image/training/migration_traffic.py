@@ -1,0 +1,38 @@
+"""The requests of a slot migration, for the AOT training of a data node.
+
+A real migration would need the trained JVM in cluster mode, and unsharded sets would then start with a shard's
+profile. This trains the code that both modes share; HandoverRehearsal links the state machine when a shard starts.
+"""
+
+from resp import Connection, Refused, frame
+
+BATCHES = 120
+KEYS_PER_BATCH = 32
+
+
+def keys_of(batch: int) -> list[str]:
+    return [f"migrated:{batch}:{number}" for number in range(KEYS_PER_BATCH)]
+
+
+def require_success(reply: object) -> None:
+    if isinstance(reply, Refused):
+        raise reply
+
+
+def copy_keys(link: Connection) -> None:
+    """Cuts each command at another byte. A parser compiled for whole requests is recompiled for each kind of cut."""
+    for batch in range(BATCHES):
+        command = frame(["MSET", *(word for key in keys_of(batch) for word in (key, key * (1 + batch % 8)))])
+        # The reply to PING shows that the data node has read the first part.
+        for part in (frame(["PING"]) + command[:batch], command[batch:]):
+            link.socket.sendall(part)
+            require_success(link.read())
+
+
+def send_migration_traffic(master_port: int) -> None:
+    link = Connection(master_port)
+    copy_keys(link)
+    link.ask("CLUSTER", "SLOTS")  # Fails outside cluster mode, and so trains the path of error replies such as MOVED.
+    for batch in range(BATCHES):
+        require_success(link.ask("UNLINK", *keys_of(batch)))
+    link.close()
