@@ -21,6 +21,7 @@
 /// | [SlotCommand], [SlotMessage] | input from the operator; from another shard's master |
 /// | [ShardData] | what the state machine reads of the keyspace |
 /// | [SlotEffect], [SlotReport] | what the caller must execute; the reply to the operator |
+/// | [HandoverRehearsal] | runs a migration on scratch state at startup, to shorten the first real one |
 ///
 /// | value | meaning |
 /// |---|---|

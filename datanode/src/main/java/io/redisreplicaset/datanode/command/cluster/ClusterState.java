@@ -85,8 +85,18 @@ public final class ClusterState {
     }
 
     public void map(RoutingMap pushed) {
+        boolean hadOwners = map.filter(known -> known.owners().isAssigned()).isPresent();
         map = Optional.of(pushed);
         refresh();
+        if (!hadOwners) {
+            rehearseSlotLoss();
+        }
+    }
+
+    /// Has the JVM link the code that redirects clients now, instead of while the first handover holds writes.
+    private void rehearseSlotLoss() {
+        ErrorReply _ = redirect(0, true);
+        mustRecheckClients = true;
     }
 
     /// Applies a slot record, and the restrictions of a handover. A replica must call this before it applies the

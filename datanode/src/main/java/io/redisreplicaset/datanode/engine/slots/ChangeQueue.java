@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The writes to migrating slots that the source has not sent yet. Large values are shared with the store.
 final class ChangeQueue {
     private static final byte[] SELECT = Ascii.bytes("SELECT");
+    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final PropagationBuffer newest = new PropagationBuffer();
     private final Deque<Chunks> blocks = new ArrayDeque<>();
@@ -24,7 +25,7 @@ final class ChangeQueue {
 
     /// Returns the buffer to which the next write, which ran in `wanted`, must be added.
     PropagationBuffer inDatabase(int wanted) {
-        if (newest.bytes() >= SlotExport.CHUNK_BYTES) {
+        if (newest.bytes() >= CHUNK_BYTES) {
             endBlock();
         }
         if (wanted != database) {
@@ -55,7 +56,7 @@ final class ChangeQueue {
             unsent.addAll(blocks.getFirst().asByteBuffers());
         }
         ByteBuffer first = unsent.getFirst();
-        byte[] chunk = new byte[Math.min(SlotExport.CHUNK_BYTES, first.remaining())];
+        byte[] chunk = new byte[Math.min(CHUNK_BYTES, first.remaining())];
         first.get(chunk);
         blockBytes -= chunk.length;
         if (!first.hasRemaining()) {
@@ -69,8 +70,9 @@ final class ChangeQueue {
 
     void clear() {
         unsent.clear();
-        blocks.forEach(Chunks::clear);
-        blocks.clear();
+        while (!blocks.isEmpty()) {
+            blocks.removeFirst().clear();
+        }
         newest.clear();
         blockBytes = 0;
     }

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.slots;
 
 import io.redisreplicaset.datanode.command.client.BlockReason;
 import io.redisreplicaset.datanode.command.client.Client;
+import io.redisreplicaset.datanode.command.client.Connection;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +16,13 @@ final class LinkInbox {
     static final String NOT_MASTER = "NOTMASTER This node is not the master of its shard";
 
     private static final class Waiting implements BlockReason.DeferredReply {
-        final boolean isBulk;
+        final BooleanSupplier isDue;
         final BooleanSupplier handler;
         boolean isHandled;
         boolean isRefused;
 
-        Waiting(boolean isBulk, BooleanSupplier handler) {
-            this.isBulk = isBulk;
+        Waiting(BooleanSupplier isDue, BooleanSupplier handler) {
+            this.isDue = isDue;
             this.handler = handler;
         }
 
@@ -42,12 +43,14 @@ final class LinkInbox {
 
     private final Map<Client, Waiting> requests = new LinkedHashMap<>();
 
-    /// @param isBulk whether the request has keys, and so must wait for lagging replicas
+    /// @param isDue false while the request must wait, as keys do for lagging replicas
     /// @param handler returns false to be called again later
-    void add(Client from, boolean isBulk, BooleanSupplier handler) {
-        Waiting request = new Waiting(isBulk, handler);
+    void add(Client from, BooleanSupplier isDue, BooleanSupplier handler) {
+        Waiting request = new Waiting(isDue, handler);
         requests.put(from, request);
         from.block(new BlockReason.ForDisk(request));
+        // Further chunks wait in the socket. The query buffer would copy them each time it grows or is compacted.
+        from.connection().readMore(false, Connection.StopReason.SENT_AHEAD);
     }
 
     void remove(Client gone) {
@@ -58,14 +61,14 @@ final class LinkInbox {
         return requests.isEmpty();
     }
 
-    boolean hasMessage() {
-        return requests.values().stream().anyMatch(request -> !request.isBulk);
+    boolean hasDueRequest() {
+        return requests.values().stream().anyMatch(request -> request.isDue.getAsBoolean());
     }
 
-    void handle(boolean includesBulk) {
+    void handle() {
         // A handler that frees memory may disconnect clients, which changes the map.
         for (Waiting request : List.copyOf(requests.values())) {
-            request.isHandled = (includesBulk || !request.isBulk) && request.handler.getAsBoolean();
+            request.isHandled = request.isDue.getAsBoolean() && request.handler.getAsBoolean();
         }
         requests.values().removeIf(Waiting::isKnown);
     }

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.slots.SlotMaster;
 import io.redisreplicaset.datanode.slots.SlotMessage;
 import io.redisreplicaset.datanode.slots.SlotRecord;
 import io.redisreplicaset.datanode.slots.SlotSet;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class MasterSession {
     /// Beyond this many uncommitted records the oldest are forgotten; [SlotMaster#committed] may skip records.
     private static final int MAX_UNCOMMITTED_RECORDS = 16;
+
+    /// The source's changes pile up while its probe waits. An early reply is safe, because `READY` awaits the commit.
+    private static final long MAX_PROBE_WAIT_NANOS = 100_000_000;
 
     private record Uncommitted(SlotRecord record, long endOffset) {}
 
@@ -75,17 +79,25 @@ final class MasterSession {
     }
 
     void onMessage(Client from, SlotMessage message) {
-        inbox.add(from, false, () -> {
+        inbox.add(from, () -> true, () -> {
             receive(from, message);
             return true;
         });
     }
 
-    void onChunk(Client from, String migrationId, byte[] chunk) {
-        inbox.add(from, true, () -> {
+    void onChunk(Client from, String migrationId, byte[] chunk, long expectedKeys) {
+        ByteBuffer unapplied = ByteBuffer.wrap(chunk);
+        inbox.add(from, () -> stream.acceptsBulkWrites(now()), () -> {
             stream.onBulkWrite(now());
-            return incoming == null || incoming.offer(from, migrationId, chunk);
+            return incoming == null || incoming.offer(from, migrationId, unapplied, expectedKeys);
         });
+    }
+
+    /// Answers a [CatchUp] probe once all earlier chunks are committed.
+    void onProbe(Client from) {
+        long offset = stream.offset();
+        long deadlineNanos = now() + MAX_PROBE_WAIT_NANOS;
+        inbox.add(from, () -> stream.committedOffset() >= offset || now() - deadlineNanos >= 0, () -> true);
     }
 
     void onDisconnected(Client client) {
@@ -129,9 +141,9 @@ final class MasterSession {
         }
         if (stream.mayAppend()) {
             noteFailures();
-            inbox.handle(stream.acceptsBulkWrites(nowNanos));
+            inbox.handle();
             noteFailures();
-            if (cleanup.hasWork() && stream.acceptsBulkWrites(nowNanos)) {
+            if (isCleanupDue(nowNanos)) {
                 stream.onBulkWrite(nowNanos);
                 cleanup.runSlice();
             }
@@ -150,17 +162,24 @@ final class MasterSession {
         if (isIdle()) {
             return Long.MAX_VALUE;
         }
-        boolean hasBulkWork = !inbox.isEmpty() || cleanup.hasWork();
-        boolean isDue = inbox.hasMessage() || (hasBulkWork && stream.acceptsBulkWrites(nowNanos));
+        boolean isDue = inbox.hasDueRequest() || isCleanupDue(nowNanos);
         return isDue && stream.mayAppend() ? 0 : ShardStream.SLOW_STEP_NANOS;
+    }
+
+    private boolean isCleanupDue(long nowNanos) {
+        return cleanup.isDue(nowNanos) && stream.acceptsBulkWrites(nowNanos);
     }
 
     private void advance(SlotExport export, long nowNanos) {
         boolean wasDelaying = export.delaysWrites();
+        boolean wasCopied = export.isCopied();
         long sentBefore = export.sentBytes();
         export.send(nowNanos);
         log.onSent(export.sentBytes() - sentBefore);
         machine.copied(export.sentKeys(), export.sentBytes());
+        if (export.isCopied() && !wasCopied) {
+            log.onCopied(export);
+        }
         if (export.isCaughtUp() && stream.mayAppend()) {
             apply(machine.caughtUp(export.migration(), nowNanos));
         }
@@ -249,10 +268,12 @@ final class MasterSession {
     }
 
     private void endExport(Migration migration, Optional<MigrationFailure> failure) {
-        failure.ifPresent(cause -> log.onExportFailed(migration, cause));
+        if (failure.isPresent()) {
+            log.onExportFailed(migration, failure.get());
+        }
         if (outgoing != null) {
             if (failure.isEmpty()) {
-                log.onGiven(outgoing);
+                log.onGiven();
             }
             outgoing.close();
             outgoing = null;

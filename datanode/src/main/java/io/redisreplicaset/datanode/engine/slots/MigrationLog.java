@@ -57,10 +57,13 @@ final class MigrationLog {
         sentBytes += bytes;
     }
 
-    void onGiven(SlotExport export) {
-        completed++;
+    void onCopied(SlotExport export) {
         log.notice(nameOf(export.migration()) + " copied " + export.sentKeys() + " keys (" + export.sentBytes()
                 + " bytes) in " + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - beganNanos) + " ms");
+    }
+
+    void onGiven() {
+        completed++;
     }
 
     void onExportFailed(Migration migration, MigrationFailure cause) {

@@ -128,9 +128,11 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
             runForOperator(in);
         } else if (session == null) {
             throw new ErrorReply(LinkInbox.NOT_MASTER);
+        } else if (in.is(1, "import") && in.request().length(3) == 0) {
+            session.onProbe(in.client());
         } else if (in.is(1, "import")) {
             in.secret(3);
-            session.onChunk(in.client(), in.text(2), in.bytes(3));
+            session.onChunk(in.client(), in.text(2), in.bytes(3), in.count() > 4 ? in.longArgument(4) : 0);
         } else {
             session.onMessage(in.client(), parse(SlotMessage::parse, words(in, 2)));
         }

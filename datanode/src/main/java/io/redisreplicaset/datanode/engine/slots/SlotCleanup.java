@@ -13,11 +13,15 @@ final class SlotCleanup {
     private static final byte[] UNLINK = Ascii.bytes("UNLINK");
     private static final long SLICE_NANOS = 1_000_000;
 
+    /// After a handover, the held clients reconnect and refresh their slot maps. They get the CPU first.
+    private static final long START_DELAY_NANOS = 50_000_000;
+
     private final ShardParts parts;
     private final Keyspace keyspace;
     private final BatchScan scan;
     private SlotSet slots = SlotSet.EMPTY;
     private long keysLeft;
+    private long startNanos;
     private int database;
     private long cursor;
     private long deletedKeys;
@@ -30,12 +34,19 @@ final class SlotCleanup {
 
     /// Replaces the slots to delete. The scan wraps around, so it need not start over.
     void retarget(SlotSet garbage) {
+        if (!hasWork()) {
+            startNanos = parts.env().clock().nanos() + START_DELAY_NANOS;
+        }
         slots = garbage;
         keysLeft = keyspace.keysIn(slots);
     }
 
     boolean hasWork() {
         return keysLeft > 0;
+    }
+
+    boolean isDue(long nowNanos) {
+        return hasWork() && nowNanos - startNanos >= 0;
     }
 
     void runSlice() {

@@ -6,22 +6,24 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.slots.Migration;
 import io.redisreplicaset.datanode.slots.SlotMessage;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.Optional;
 
 /// The source's data transfer in one migration: a snapshot of the slots, then the writes since that snapshot.
 final class SlotExport implements WriteObserver {
-    /// The target applies one chunk per event-loop iteration.
-    static final int CHUNK_BYTES = 64 * 1024;
+    /// Each chunk costs both masters an event-loop iteration. This size fits a block of the snapshot job.
+    static final int MAX_CHUNK_BYTES = 384 * 1024;
 
-    /// The limit on data that is sent but not yet applied.
-    static final int WINDOW_BYTES = 512 * 1024;
+    /// No chunk is sent while this much is sent but not yet applied.
+    static final int WINDOW_BYTES = 768 * 1024;
 
-    /// Writes are held for the handover once the target has no more than this left to apply.
+    /// Probes and the hold begin only when the target has no more than this left to apply.
     static final int CAUGHT_UP_BYTES = 128 * 1024;
 
     private static final long MAX_BACKLOG_BYTES = 1L << 30;
     private static final int RESERVATION_BYTES = 128 * 1024;
     private static final byte[] IMPORT = Ascii.bytes("IMPORT");
+    private static final byte[] PROBE = {};
 
     private enum Stage {
         AWAITING_TARGET,
@@ -36,6 +38,11 @@ final class SlotExport implements WriteObserver {
     private final WriteFilter filter;
     private final SlotScan scan;
     private final ChangeQueue changes = new ChangeQueue();
+    private final CatchUp catchUp = new CatchUp();
+
+    /// The keys of the slots in database 0, for the target's [TableGrowth].
+    private final byte[] keyCount;
+
     private final long limitBytes;
     private final ChangeThrottle throttle;
     private Stage stage = Stage.AWAITING_TARGET;
@@ -50,6 +57,7 @@ final class SlotExport implements WriteObserver {
         this.link = link;
         this.filter = new WriteFilter(parts.commands(), migration.slots());
         this.scan = new SlotScan(parts, migration.slots(), this::fail);
+        this.keyCount = DecimalText.bytes(parts.dataset().keyspace().database(0).keysIn(migration.slots()));
         this.limitBytes = Math.min(
                 MAX_BACKLOG_BYTES, parts.memoryLimits().use().bufferLimits().replyBytes());
         this.throttle = new ChangeThrottle(limitBytes, begin.neededBytes());
@@ -99,25 +107,47 @@ final class SlotExport implements WriteObserver {
         if (stage != Stage.SENDING) {
             return;
         }
-        while (link.unansweredBytes() < WINDOW_BYTES && link.failure().isEmpty()) {
-            byte[] chunk = scan.isDrained() ? changes.poll() : scan.poll();
-            if (chunk == null) {
-                break;
+        if (catchUp.isProbing() && link.unansweredBytes() == 0) {
+            catchUp.onProbeAnswered(changes.bytes() > 0, nowNanos);
+        }
+        if (!catchUp.isProbing()) {
+            fillWindow();
+            if (!catchUp.isComplete() && hasLittleLeft()) {
+                sendChunk(PROBE);
+                catchUp.onProbeSent(nowNanos);
             }
-            link.send(MasterLinks.REPLICASET, IMPORT, Ascii.bytes(migration.id().toString()), chunk);
-            sentBytes += chunk.length;
         }
         reservedBytes = Math.min(reservedBytes, changes.bytes() + RESERVATION_BYTES);
         delaysWrites =
                 throttle.update(!scan.isDrained(), sentBytes, changes.bytes() + link.unansweredBytes(), nowNanos);
     }
 
+    private void fillWindow() {
+        while (link.unansweredBytes() < WINDOW_BYTES && link.failure().isEmpty()) {
+            byte[] chunk = scan.isDrained() ? changes.poll() : scan.poll();
+            if (chunk == null) {
+                return;
+            }
+            sendChunk(chunk);
+        }
+    }
+
+    private void sendChunk(byte[] chunk) {
+        link.send(MasterLinks.REPLICASET, IMPORT, Ascii.bytes(migration.id().toString()), chunk, keyCount);
+        sentBytes += chunk.length;
+    }
+
+    private boolean hasLittleLeft() {
+        return scan.isDrained() && changes.bytes() == 0 && link.unansweredBytes() <= CAUGHT_UP_BYTES;
+    }
+
+    /// Whether the snapshot and the changes during its scan have been sent.
+    boolean isCopied() {
+        return catchUp.hasBegun();
+    }
+
     boolean isCaughtUp() {
-        return stage == Stage.SENDING
-                && failure().isEmpty()
-                && scan.isDrained()
-                && changes.bytes() == 0
-                && link.unansweredBytes() <= CAUGHT_UP_BYTES;
+        return stage == Stage.SENDING && catchUp.isComplete() && failure().isEmpty() && hasLittleLeft();
     }
 
     @Override

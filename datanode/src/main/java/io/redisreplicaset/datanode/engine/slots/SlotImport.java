@@ -15,11 +15,18 @@ import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.slots.Migration;
 import io.redisreplicaset.datanode.slots.MigrationFailure;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /// The target's data transfer in one migration. It runs the source's commands as a replica would, so nothing expires
 /// meanwhile, and propagates them as its own writes.
 final class SlotImport implements WriteObserver {
+    /// Memory and time are checked after each piece of a chunk.
+    private static final int PIECE_BYTES = 64 * 1024;
+
+    /// No further piece is applied in an event-loop iteration after this long.
+    private static final long SLICE_NANOS = 2_000_000;
+
     private final ShardParts parts;
     private final Engine engine;
     private final Migration migration;
@@ -29,6 +36,7 @@ final class SlotImport implements WriteObserver {
     private final long initialFreeBytes;
     private final long initialEvictableBytes;
     private final WriteFilter filter;
+    private final TableGrowth growth;
     private final Client client;
     private final StreamReader reader;
     private final RespWriter discarded = new RespWriter();
@@ -47,6 +55,7 @@ final class SlotImport implements WriteObserver {
         this.initialFreeBytes = Math.max(0, sizes.freeBytes());
         this.initialEvictableBytes = sizes.evictableBytes();
         this.filter = new WriteFilter(parts.commands(), migration.slots());
+        this.growth = new TableGrowth(parts.dataset().keyspace().database(0));
         this.client = new Client(
                 0, new NullConnection("slot-import"), parts.env().clock().unixMillis());
         MemoryPressure pressure = parts.memoryLimits().pressure();
@@ -64,26 +73,35 @@ final class SlotImport implements WriteObserver {
 
     /// Applies a chunk, unless it is left over from an earlier migration.
     ///
-    /// @return false if the chunk must be offered again, because eviction has yet to free memory for it
-    boolean offer(Client from, String migrationId, byte[] chunk) {
+    /// @param expectedKeys how many keys the whole copy has for database 0; 0 if unknown
+    /// @return false if the rest of the chunk must be offered again: the time slice is over, or eviction has yet to
+    ///     free memory
+    boolean offer(Client from, String migrationId, ByteBuffer chunk, long expectedKeys) {
         if (!from.equals(sender) || !migrationId.equals(migration.id().toString())) {
             return true;
         }
+        growth.expect(expectedKeys);
         checkMemory();
-        if (failure.isPresent()) {
-            return true;
+        long deadline = parts.env().clock().nanos() + SLICE_NANOS;
+        while (failure.isEmpty() && chunk.hasRemaining()) {
+            if (parts.memoryLimits().use().isOverLimit() || parts.env().clock().nanos() - deadline >= 0) {
+                return false;
+            }
+            applyPiece(chunk);
+            checkMemory();
         }
-        if (parts.memoryLimits().use().isOverLimit()) {
-            return false;
-        }
+        return true;
+    }
+
+    private void applyPiece(ByteBuffer chunk) {
+        int from = chunk.position();
+        chunk.position(Math.min(chunk.limit(), from + PIECE_BYTES));
         engine.beginUpstreamBurst();
         try {
-            reader.take(chunk, 0, chunk.length, new CommandApplier());
+            reader.take(chunk.array(), from, chunk.position(), new CommandApplier());
         } catch (RespProtocolException invalid) {
             fail("the target received invalid data: " + invalid.getMessage());
         }
-        checkMemory();
-        return true;
     }
 
     /// The imported keys cannot be evicted, so they must not raise the estimate of what can.
@@ -149,6 +167,7 @@ final class SlotImport implements WriteObserver {
     private void apply(Request request) {
         switch (request.is(0, "select") ? WriteFilter.Scope.MIGRATING : filter.scopeOf(request)) {
             case MIGRATING -> {
+                growth.step();
                 wasStringBatch = StringBatchImport.accepts(request);
                 if (!wasStringBatch) {
                     execute(request).ifPresent(this::onUnapplied);

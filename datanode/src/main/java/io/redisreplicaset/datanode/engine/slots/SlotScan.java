@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The snapshot job of a migration. It passes its output to the main thread through a bounded queue, so it runs at
 /// the speed of the target.
 final class SlotScan implements SnapshotScheduler.Listener {
-    private static final int MAX_QUEUED_CHUNKS = 16;
+    private static final int MAX_QUEUED_CHUNKS = 3;
     private static final long CANCEL_CHECK_MILLIS = 10;
 
     private final ShardParts parts;
@@ -85,10 +85,12 @@ final class SlotScan implements SnapshotScheduler.Listener {
 
         @Override
         public void write(byte[] bytes, int length) throws IOException {
-            for (int from = 0; from < length; from += SlotExport.CHUNK_BYTES) {
-                put(Arrays.copyOfRange(bytes, from, Math.min(length, from + SlotExport.CHUNK_BYTES)));
-                // The empty task wakes the event loop.
-                parts.mainThread().execute(() -> {});
+            for (int from = 0; from < length; from += SlotExport.MAX_CHUNK_BYTES) {
+                put(Arrays.copyOfRange(bytes, from, Math.min(length, from + SlotExport.MAX_CHUNK_BYTES)));
+                // The empty task wakes the event loop. If earlier chunks are queued, the target's reply will.
+                if (chunks.size() == 1) {
+                    parts.mainThread().execute(() -> {});
+                }
             }
             keys = writer.writtenKeys();
         }

@@ -10,7 +10,6 @@ import io.redisreplicaset.datanode.persistence.rdb.IdempotencyRecord;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.slots.HashSlot;
 import io.redisreplicaset.datanode.slots.SlotSet;
-import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,9 @@ final class WriteFilter {
 
     Scope scopeOf(Rewrite command) {
         byte[][] arguments = new byte[command.count()][];
-        Arrays.setAll(arguments, command::bytes);
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = command.bytes(i);
+        }
         return scopeOf(Request.of(arguments));
     }
 

@@ -16,7 +16,8 @@
 /// | `SlotExport`, `SlotImport` | the data transfer on the source; on the target |
 /// | `SlotScan`, `SlotKeyWriter` | the snapshot job; its output format |
 /// | `WriteFilter`, `ChangeQueue`, `ChangeThrottle` | select, buffer and slow the writes to migrating slots |
-/// | `StringBatchImport` | the target's fast path for small strings |
+/// | `CatchUp` | when the target is close enough for the source to hold writes |
+/// | `StringBatchImport`, `TableGrowth` | the target's fast path for small strings; presizes its hash table |
 /// | `SlotCleanup` | deletes the keys of slots that the shard does not serve |
 /// | `KeyspaceSizes` | whether slots fit their target |
 /// | `MigrationLog` | log lines and counters |

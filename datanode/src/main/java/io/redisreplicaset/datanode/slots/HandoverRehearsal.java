@@ -1,0 +1,65 @@
+package io.redisreplicaset.datanode.slots;
+
+import java.util.List;
+
+/// Migrates slots between two throwaway state machines, so that a real handover finds its code linked.
+///
+/// The JVM links each lambda, string concatenation and record `equals` on first use, which takes milliseconds apiece
+/// and would happen while writes are held. The AOT cache lacks them, because it is trained outside cluster mode.
+public final class HandoverRehearsal {
+    private final List<SlotMaster> masters = List.of(newMaster(0), newMaster(1));
+
+    private HandoverRehearsal() {}
+
+    /// Returns the final records of the source and the target. It shares no state, so any thread may call it.
+    public static List<SlotRecord> run() {
+        HandoverRehearsal rehearsal = new HandoverRehearsal();
+        SlotMaster source = rehearsal.masters.getFirst();
+        rehearsal.execute(source, source.execute(new SlotCommand.Move(Migration.parse("1.0.1.1:1:1.1:100-199")), 0));
+        return rehearsal.masters.stream().map(SlotMaster::record).toList();
+    }
+
+    private static SlotMaster newMaster(int shard) {
+        return new SlotMaster(1, SlotRecord.parse(shard + " 1 1 0 0-16383:0:1.0:0.0.0.0 - - -"), new NoKeys(), 0, 0);
+    }
+
+    private void execute(SlotMaster master, List<SlotEffect> effects) {
+        for (SlotEffect effect : effects) {
+            switch (effect) {
+                case SlotEffect.Append(SlotRecord record) -> commit(master, record);
+                case SlotEffect.Send(SlotMessage message) -> {
+                    SlotMaster recipient = masters.get(message.recipient());
+                    execute(recipient, recipient.receive(SlotMessage.parse(message.words()), 0));
+                }
+                case SlotEffect.StartCopy(Migration migration) -> execute(master, master.caughtUp(migration, 0));
+                case SlotEffect.StopCopy _ -> {}
+            }
+        }
+    }
+
+    /// Uses the record as a master and its replicas do.
+    private void commit(SlotMaster master, SlotRecord record) {
+        var _ = master.waiting();
+        var _ = record.garbage();
+        List<SlotEffect> effects = master.committed(SlotRecord.parse(record.toString()), 0);
+        var _ = master.report(new SlotReport("", 0, 0, 0), 0);
+        execute(master, effects);
+    }
+
+    private static final class NoKeys implements ShardData {
+        @Override
+        public long keyCount(SlotSet slots) {
+            return 0;
+        }
+
+        @Override
+        public long estimatedBytes(SlotSet slots) {
+            return 0;
+        }
+
+        @Override
+        public long freeBytes() {
+            return Long.MAX_VALUE;
+        }
+    }
+}

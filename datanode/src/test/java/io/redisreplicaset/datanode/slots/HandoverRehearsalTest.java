@@ -1,0 +1,16 @@
+package io.redisreplicaset.datanode.slots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/// The rehearsal links only the steps that it reaches.
+final class HandoverRehearsalTest {
+    @Test
+    void the_rehearsed_migration_runs_to_its_end() {
+        assertThat(HandoverRehearsal.run()).hasSize(2).allSatisfy(record -> {
+            assertThat(record.owners().slotsOf(1)).isEqualTo(SlotSet.of(100, 199));
+            assertThat(record.pending()).isEmpty();
+        });
+    }
+}
