@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 /// The unwritten remainder of a collection. Long elements are written in chunks, like long strings, so a snapshot needs
 /// little heap regardless of the data.
 abstract class CollectionContinuation implements ValueContinuation {
+    private static final Consumer<RdbOutput> NOTHING = _ -> {};
+
     private @Nullable ValueContinuation longString;
-    private Consumer<RdbOutput> afterLongString = _ -> {};
+    private Consumer<RdbOutput> afterLongString = NOTHING;
 
     /// Writes the next element or other item of the value.
     ///
@@ -38,9 +40,17 @@ abstract class CollectionContinuation implements ValueContinuation {
         return false;
     }
 
-    /// Writes a string. A long one is finished later in chunks, so [#writeNext] must write nothing after this call.
-    final void string(StoredBytes bytes, RdbOutput out) {
-        string(bytes, out, _ -> {});
+    /// Writes a string. A long one is finished later in chunks, so [#writeNext] must write nothing after it.
+    ///
+    /// @return whether the string is complete
+    final boolean string(StoredBytes bytes, RdbOutput out) {
+        ValueContinuation rest = StringFormat.writeBytes(bytes, out);
+        if (rest == null) {
+            return true;
+        }
+        longString = rest;
+        afterLongString = NOTHING;
+        return false;
     }
 
     /// Writes a string and then calls `after`. A long string is written in chunks, so `after` may run after this
@@ -48,11 +58,15 @@ abstract class CollectionContinuation implements ValueContinuation {
     ///
     /// @param after writes what follows the string, such as a score; its last step may be another `string` call
     final void string(StoredBytes bytes, RdbOutput out, Consumer<RdbOutput> after) {
-        longString = StringFormat.writeBytes(bytes, out);
-        if (longString == null) {
+        if (string(bytes, out)) {
             after.accept(out);
         } else {
-            afterLongString = after;
+            afterLongString(after);
         }
+    }
+
+    /// Sets what to write once the incomplete string is finished.
+    final void afterLongString(Consumer<RdbOutput> after) {
+        afterLongString = after;
     }
 }

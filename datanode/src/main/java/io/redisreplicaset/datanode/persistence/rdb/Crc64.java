@@ -41,15 +41,15 @@ final class Crc64 {
 
     /// Returns the CRC contribution of an 8-byte word that has `following` more bytes after it.
     private static long ofWord(long word, int following) {
+        return ofHalf((int) word, following + Integer.BYTES) ^ ofHalf((int) (word >>> Integer.SIZE), following);
+    }
+
+    /// The lookups are combined in pairs, which keeps the chain of dependent instructions short.
+    private static long ofHalf(int half, int following) {
         int first = following * ROW;
-        return TABLES[first + 7 * ROW + (int) (word & 0xff)]
-                ^ TABLES[first + 6 * ROW + (int) ((word >>> 8) & 0xff)]
-                ^ TABLES[first + 5 * ROW + (int) ((word >>> 16) & 0xff)]
-                ^ TABLES[first + 4 * ROW + (int) ((word >>> 24) & 0xff)]
-                ^ TABLES[first + 3 * ROW + (int) ((word >>> 32) & 0xff)]
-                ^ TABLES[first + 2 * ROW + (int) ((word >>> 40) & 0xff)]
-                ^ TABLES[first + ROW + (int) ((word >>> 48) & 0xff)]
-                ^ TABLES[first + (int) ((word >>> 56) & 0xff)];
+        long low = TABLES[first + 3 * ROW + (half & 0xff)] ^ TABLES[first + 2 * ROW + ((half >>> 8) & 0xff)];
+        long high = TABLES[first + ROW + ((half >>> 16) & 0xff)] ^ TABLES[first + (half >>> 24)];
+        return low ^ high;
     }
 
     /// `tables[k * ROW + b]` is the CRC contribution of byte `b` when `k` more bytes follow it.

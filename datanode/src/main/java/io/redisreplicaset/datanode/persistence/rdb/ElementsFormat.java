@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.ElementIterator;
-import io.redisreplicaset.datanode.value.StoredBytes;
 import org.jspecify.annotations.Nullable;
 
 /// The plain RDB encoding of collections: a count followed by the elements. This server writes it because every version
@@ -40,13 +39,20 @@ final class ElementsFormat {
             if (!elements.next()) {
                 return false;
             }
-            StoredBytes element = elements.storedElement();
-            switch (type) {
-                case HASH -> string(element, out, to -> string(elements.storedValue(), to));
-                case ZSET_2 -> string(element, out, to -> to.fixed8(Double.doubleToRawLongBits(elements.score())));
-                default -> string(element, out);
+            if (string(elements.storedElement(), out)) {
+                writeValue(out);
+            } else {
+                afterLongString(this::writeValue);
             }
             return true;
+        }
+
+        private void writeValue(RdbOutput out) {
+            if (type == RdbType.HASH) {
+                string(elements.storedValue(), out);
+            } else if (type == RdbType.ZSET_2) {
+                out.fixed8(Double.doubleToRawLongBits(elements.score()));
+            }
         }
     }
 

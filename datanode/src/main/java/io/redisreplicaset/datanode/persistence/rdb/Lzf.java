@@ -31,7 +31,10 @@ final class Lzf {
     private static final int MIN_COPY_BYTES = Integer.BYTES;
 
     /// Speeds up incompressible data: after every 64 bytes without a match, the search skips one more byte per step.
-    private static final int SKIP_TRIGGER_BYTES = 64;
+    private static final int SKIP_SHIFT = 6;
+
+    /// A match is [resumed][#resumeMatch] only if it is this long, and while its last two parts together are.
+    private static final int MIN_RESUME_BYTES = 16;
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -48,6 +51,9 @@ final class Lzf {
     private byte[] target = new byte[512];
     private int length;
 
+    /// How far back the earlier occurrence of the last match is.
+    private int matchDistance;
+
     /// Returns the output of the last compression. Only the first [#length] bytes are valid.
     byte[] compressed() {
         return target;
@@ -61,36 +67,49 @@ final class Lzf {
     ///
     /// @return whether compression saved space; if so, [#compressed] holds the result
     boolean compress(byte[] source, int offset, int count) {
-        int capacity = count - MIN_SAVED_BYTES;
-        if (capacity <= 0) {
+        if (count <= MIN_SAVED_BYTES) {
             return false;
         }
-        beginString(count, capacity);
+        beginString(count);
         int end = offset + count;
-        int at = offset;
-        int literalFrom = offset;
-        while (at + MIN_COPY_BYTES <= end) {
-            int four = (int) INT.get(source, at);
-            int slot = (four * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
-            int candidate = seenAt[slot] - base + offset;
-            seenAt[slot] = at - offset + base;
-            boolean isMatch =
-                    candidate >= offset && at - candidate <= WINDOW_BYTES && (int) INT.get(source, candidate) == four;
-            if (!isMatch) {
-                at += 1 + (at - literalFrom) / SKIP_TRIGGER_BYTES;
-                continue;
+        int encodedTo = offset;
+        int at;
+        while ((at = findMatch(source, offset, encodedTo, end)) < end) {
+            literal(source, encodedTo, at);
+            int copied = matchLength(source, at - matchDistance, at, end);
+            copy(matchDistance, copied);
+            encodedTo = at + copied;
+            if (copied >= MIN_RESUME_BYTES && copied < MAX_COPY_BYTES) {
+                encodedTo = resumeMatch(source, encodedTo, matchDistance, end);
             }
-            int copied = matchLength(source, candidate, at, end);
-            if (!literal(source, literalFrom, at, capacity) || !copy(at - candidate, copied, capacity)) {
-                return false;
-            }
-            at += copied;
-            literalFrom = at;
         }
-        return literal(source, literalFrom, end, capacity);
+        if (length + end - encodedTo > count - MIN_SAVED_BYTES) {
+            return false;
+        }
+        literal(source, encodedTo, end);
+        return length <= count - MIN_SAVED_BYTES;
     }
 
-    private void beginString(int count, int capacity) {
+    /// Finds the next four bytes that occur earlier in the string `[start, end)`, and sets [#matchDistance].
+    ///
+    /// @return their position, or `end` if there are none
+    private int findMatch(byte[] source, int start, int from, int end) {
+        int[] seen = seenAt;
+        int shift = base - start;
+        for (int at = from; at <= end - MIN_COPY_BYTES; at += 1 + ((at - from) >>> SKIP_SHIFT)) {
+            int four = (int) INT.get(source, at);
+            int slot = (four * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
+            int candidate = seen[slot] - shift;
+            seen[slot] = at + shift;
+            if (candidate >= start && at - candidate <= WINDOW_BYTES && (int) INT.get(source, candidate) == four) {
+                matchDistance = at - candidate;
+                return at;
+            }
+        }
+        return end;
+    }
+
+    private void beginString(int count) {
         if (nextBase > Integer.MAX_VALUE - count) {
             Arrays.fill(seenAt, 0);
             nextBase = 1;
@@ -98,9 +117,32 @@ final class Lzf {
         base = nextBase;
         nextBase = base + count;
         length = 0;
+        // The worst case is all literals. A back-reference is written as an int, so it needs padding.
+        int capacity = count + count / MAX_LITERAL_BYTES + 1 + Integer.BYTES;
         if (target.length < capacity) {
             target = new byte[Math.max(capacity, target.length * 2)];
         }
+    }
+
+    /// Continues a match across single bytes that differ, without searching. Records of equal size, such as the
+    /// entries of a listpack, often differ from an earlier one only in counters and timestamps.
+    ///
+    /// @return the position of the first byte that is not encoded yet
+    private int resumeMatch(byte[] source, int from, int distance, int end) {
+        int at = from;
+        int previous = MIN_RESUME_BYTES;
+        while (at < end - MIN_COPY_BYTES && (int) INT.get(source, at + 1) == (int) INT.get(source, at + 1 - distance)) {
+            int copied = matchLength(source, at + 1 - distance, at + 1, end);
+            if (previous + copied < MIN_RESUME_BYTES || copied == MAX_COPY_BYTES) {
+                break; // a search probably gives a shorter encoding
+            }
+            target[length++] = 0; // a literal of one byte
+            target[length++] = source[at];
+            copy(distance, copied);
+            at += 1 + copied;
+            previous = copied;
+        }
+        return at;
     }
 
     private static int matchLength(byte[] source, int candidate, int at, int end) {
@@ -118,32 +160,26 @@ final class Lzf {
         return matched;
     }
 
-    private boolean literal(byte[] source, int from, int to, int capacity) {
-        for (int at = from; at < to; at += MAX_LITERAL_BYTES) {
+    private void literal(byte[] source, int from, int to) {
+        for (int at = from; at < to; ) {
             int run = Math.min(MAX_LITERAL_BYTES, to - at);
-            if (length + 1 + run > capacity) {
-                return false;
-            }
             target[length++] = (byte) (run - 1);
             System.arraycopy(source, at, target, length, run);
             length += run;
+            at += run;
         }
-        return true;
     }
 
-    private boolean copy(int distance, int count, int capacity) {
-        int back = distance - 1;
+    private void copy(int distance, int count) {
+        int high = (distance - 1) >>> 8;
+        int low = (distance - 1) & 0xff;
         int coded = count - 2;
-        if (length + 3 > capacity) {
-            return false;
-        }
         if (coded < 7) {
-            target[length++] = (byte) ((coded << 5) | (back >>> 8));
+            INT.set(target, length, (coded << 5) | high | (low << 8));
+            length += 2;
         } else {
-            target[length++] = (byte) ((7 << 5) | (back >>> 8));
-            target[length++] = (byte) (coded - 7);
+            INT.set(target, length, (7 << 5) | high | ((coded - 7) << 8) | (low << 16));
+            length += 3;
         }
-        target[length++] = (byte) back;
-        return true;
     }
 }

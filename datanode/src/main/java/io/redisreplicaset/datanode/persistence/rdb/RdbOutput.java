@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
 import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.value.StoredBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -83,6 +84,12 @@ final class RdbOutput {
         length += count;
     }
 
+    void raw(StoredBytes bytes, int from, int count) {
+        ensure(count);
+        bytes.copyOut(from, buffer, length, count);
+        length += count;
+    }
+
     /// Writes an unsigned number in the shortest RDB length encoding.
     void length(long value) {
         ensure(9);
@@ -110,11 +117,33 @@ final class RdbOutput {
 
     /// Writes a string in its shortest encoding: integer, LZF or raw.
     void string(byte[] bytes, int offset, int count) {
+        if (!tryEncoded(bytes, offset, count)) {
+            length(count);
+            raw(bytes, offset, count);
+        }
+    }
+
+    /// Writes a stored string in its shortest encoding. To copy it only once, this writes the raw encoding first,
+    /// and overwrites that if another one is shorter.
+    void string(StoredBytes bytes) {
+        int start = length;
+        int count = bytes.length();
+        length(count);
+        raw(bytes, 0, count);
+        int end = length;
+        length = start;
+        if (!tryEncoded(buffer, end - count, count)) {
+            length = end;
+        }
+    }
+
+    /// Writes a string as an integer or with LZF, or else returns false. It reads all input before it writes.
+    private boolean tryEncoded(byte[] bytes, int offset, int count) {
         if (count <= MAX_INT_CHARACTERS && DecimalText.isLong(bytes, offset, count)) {
             long number = DecimalText.parse(bytes, offset, count);
             if (number == (int) number) {
                 int32((int) number);
-                return;
+                return true;
             }
         }
         if (compressesStrings && count >= MIN_COMPRESS_BYTES && tryCompress(bytes, offset, count)) {
@@ -122,10 +151,9 @@ final class RdbOutput {
             length(lzf.length());
             length(count);
             raw(lzf.compressed(), 0, lzf.length());
-            return;
+            return true;
         }
-        length(count);
-        raw(bytes, offset, count);
+        return false;
     }
 
     private boolean tryCompress(byte[] bytes, int offset, int count) {

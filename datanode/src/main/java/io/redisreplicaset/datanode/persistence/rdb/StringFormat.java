@@ -26,9 +26,7 @@ final class StringFormat {
             out.length(length);
             return new Rest(value, length);
         }
-        byte[] copied = out.scratch(length);
-        value.copyOut(0, copied, 0, length);
-        out.string(copied, 0, length);
+        out.string(value);
         return null;
     }
 
@@ -47,9 +45,7 @@ final class StringFormat {
         @Override
         public boolean write(RdbOutput out, int maxBytes) {
             int part = Math.min(maxBytes, length - written);
-            byte[] copied = out.scratch(part);
-            value.copyOut(written, copied, 0, part);
-            out.raw(copied, 0, part);
+            out.raw(value, written, part);
             written += part;
             return written == length;
         }

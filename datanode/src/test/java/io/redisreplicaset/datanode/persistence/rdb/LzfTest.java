@@ -62,6 +62,27 @@ final class LzfTest {
     }
 
     @Test
+    void gives_back_records_that_differ_in_single_bytes() {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        for (int i = 0; i < RANDOM_STRINGS; i++) {
+            int recordBytes = 1 + random.nextInt(100);
+            int bytesPerChange = 2 + random.nextInt(1 << random.nextInt(10));
+            byte[] text = new byte[random.nextInt(3000)];
+            for (int at = 0; at < text.length; at++) {
+                boolean differs = at < recordBytes || random.nextInt(bytesPerChange) == 0;
+                text[at] = differs ? (byte) random.nextInt() : text[at - recordBytes];
+            }
+            Lzf fresh = new Lzf(); // its output buffer has the minimum size
+            if (fresh.compress(text, 0, text.length)) {
+                assertThat(decompressed(fresh.compressed(), fresh.length(), fresh.length()))
+                        .as("seed %d, string %d", seed, i)
+                        .isEqualTo(text);
+            }
+        }
+    }
+
+    @Test
     void compresses_a_string_the_same_whatever_came_before() {
         byte[] text = "one two three one two three one two three".getBytes(StandardCharsets.US_ASCII);
         assertThat(lzf.compress(text, 0, text.length)).isTrue();

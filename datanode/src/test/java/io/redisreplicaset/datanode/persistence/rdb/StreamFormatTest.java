@@ -153,7 +153,7 @@ final class StreamFormatTest {
         out.string(ascii("k"), 0, 1);
         out.length(1);
         out.string(new byte[] {0, 0, 0, 0, 0, 0, 0, 7, 0, 0, 0, 0, 0, 0, 0, 1}, 0, 16);
-        byte[] node = stream.reader().nodes().next().toListpack();
+        byte[] node = stream.reader().nodes().next().storedListpack().bytes();
         out.string(node, 0, node.length);
         numbers(out, 1, 7, 1); // entries, last id
         if (type != 15) {
