@@ -21,6 +21,11 @@ public interface DataReader {
     /// Prefetches the start of several allocations into the CPU cache, so that the cache misses overlap.
     void prefetch(int[] references, int from, int to);
 
+    /// Like [#prefetch], for small allocations that are read in full and may end in the next cache line.
+    default void prefetchRecords(int[] references, int from, int to) {
+        prefetch(references, from, to);
+    }
+
     /// Whether the bytes at position `at` equal the given array range.
     default boolean hasBytes(long at, byte[] bytes, int offset, int length) {
         int i = 0;

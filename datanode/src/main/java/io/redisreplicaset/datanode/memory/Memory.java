@@ -165,6 +165,17 @@ this.region = addresses.dataRegion();
         touched = sum;
     }
 
+    @Override
+    public final void prefetchRecords(int[] references, int from, int to) {
+        long sum = 0;
+        for (int i = from; i < to; i++) {
+            long at = at(references[i]);
+            long spanEnd = at | (Spans.SIZE - 1); // the memory after it may be inaccessible
+            sum += region.getByte(at) + region.getByte(Math.min(at + CACHE_LINE_BYTES / 2, spanEnd));
+        }
+        touched = sum;
+    }
+
     /// Like [#prefetch], but prefetches up to 256 bytes of each allocation. Null references are skipped.
     public final void prefetchFully(int[] references, int from, int to) {
         prefetch(references, from, to);

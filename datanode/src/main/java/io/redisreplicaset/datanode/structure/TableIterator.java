@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
+import io.redisreplicaset.datanode.memory.Memory;
 import java.util.Arrays;
 
 /// Iterates over all records of a [LinearHashTable], which must not change meanwhile, as in a snapshot.
@@ -9,7 +10,7 @@ public final class TableIterator {
     private static final int BATCH_BUCKETS = 32;
 
     /// The number of records prefetched together, so that their cache misses overlap.
-    private static final int PREFETCH_RECORDS = 32;
+    private static final int PREFETCH_RECORDS = 128;
 
     private final DataReader data;
     private final long header;
@@ -39,9 +40,22 @@ public final class TableIterator {
             collect();
         }
         if (next % PREFETCH_RECORDS == 0) {
-            data.prefetch(records, next, Math.min(count, next + PREFETCH_RECORDS));
+            data.prefetchRecords(records, next, Math.min(count, next + PREFETCH_RECORDS));
         }
         return records[next++];
+    }
+
+    /// Adds up the allocation sizes of a table's records, without reading the records.
+    public static long recordBytes(Memory memory, int root) {
+        TableIterator table = new TableIterator(memory, root);
+        long bytes = 0;
+        while (table.nextBucket < table.buckets) {
+            table.collect();
+            for (int i = 0; i < table.count; i++) {
+                bytes += memory.sizeOf(table.records[i]);
+            }
+        }
+        return bytes;
     }
 
     private void collect() {
@@ -60,12 +74,13 @@ public final class TableIterator {
         if (count + Buckets.SLOTS > records.length) {
             records = Arrays.copyOf(records, records.length * 2);
         }
+        // Empty slots hold 0. Reading them costs less than a mispredicted branch at the first one.
+        int filled = count;
         for (int slotIndex = 0; slotIndex < Buckets.SLOTS; slotIndex++) {
             int record = data.getInt(Buckets.slotAt(bucket, slotIndex));
-            if (record == 0) {
-                return;
-            }
-            records[count++] = record;
+            records[filled] = record;
+            filled += Integer.signum(record) & 1;
         }
+        count = filled;
     }
 }

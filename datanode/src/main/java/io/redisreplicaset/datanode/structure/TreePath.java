@@ -61,7 +61,7 @@ final class TreePath {
         return leaves;
     }
 
-    private int height() {
+    int height() {
         return memory.getInt(header + HEIGHT);
     }
 
@@ -145,6 +145,17 @@ final class TreePath {
         return position - left;
     }
 
+    /// Walks from the root to the position after the last entry.
+    void seekEnd() {
+        int height = height();
+        nodes[0] = memory.at(memory.getInt(header));
+        for (int level = 0; level < height; level++) {
+            indexes[level] = NodeLayout.entries(memory, nodes[level]) - 1;
+            nodes[level + 1] = memory.at(NodeLayout.INNER.child(memory, nodes[level], indexes[level]));
+        }
+        indexes[height] = NodeLayout.entries(memory, nodes[height]);
+    }
+
     /// The leaf that the path leads to.
     long leaf() {
         return nodes[height()];
@@ -178,7 +189,7 @@ final class TreePath {
 
     /// Updates the element counts after the tree node at `level` has gained `weight` elements: in each of its
     /// ancestors, and in the tree's total.
-    private void addWeight(int level, long weight) {
+    void addWeight(int level, long weight) {
         for (int above = 0; above < level; above++) {
             memory.willWrite(nodes[above], NodeLayout.SIZE);
             long before = NodeLayout.INNER.weight(memory, nodes[above], indexes[above]);

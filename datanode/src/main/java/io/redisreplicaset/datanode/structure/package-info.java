@@ -12,6 +12,7 @@
 /// | [KeyLayout], [KeyHash] | locates the key in a record; hashes keys |
 /// | [ListpackReader], [TableIterator], [TreeIterator] | iteration over live or snapshot data |
 /// | [TreeCursor], [SeekPredicate] | a tree position that survives changes; a search predicate |
+/// | [TableCopier], [TableLoader], [TreeAppender] | fill a new table or tree in bulk, for COPY |
 /// | [TreeEnd] | fast access to the first or last entry of a tree |
 /// | [SamplingIndex] | an array of references for sampling keys with a TTL |
 /// | [Databases] | tables by number: SELECT, SWAPDB, FLUSHDB |

@@ -1,7 +1,9 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.structure.Listpack;
+import java.util.function.Consumer;
 
 /// A Redis list, set, hash, sorted set or stream. The object is a short-lived view of off-heap data, which a command
 /// creates to access a key.
@@ -98,7 +100,23 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
     }
 
     /// Returns a deep copy that is not yet stored under a key.
+    ///
+    /// @throws MemoryRefusedException if memory runs out; the partial copy is then freed
     public abstract CollectionValue copy();
+
+    /// Fills a new value, and frees it if memory runs out.
+    ///
+    /// @param fill must [reserve][Memory#reserveForElement] memory before each insert, so that the value stays
+    ///     consistent enough to be freed
+    static <V extends CollectionValue> V fillOrDiscard(V value, Consumer<V> fill) {
+        try {
+            fill.accept(value);
+            return value;
+        } catch (MemoryRefusedException refused) {
+            value.discard();
+            throw refused;
+        }
+    }
 
     /// The memory usage in bytes. For large values it is estimated from `samples` elements.
     public abstract long bytes(int samples);

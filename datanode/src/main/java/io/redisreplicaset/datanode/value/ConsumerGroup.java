@@ -169,10 +169,13 @@ public final class ConsumerGroup extends GroupReader {
     void copyAll(GroupReader other) {
         delivered(other.lastId(), other.read());
         other.consumers().forEachRemaining(consumer -> {
+            memory.reserveForElement(consumer.storedName().length());
             ConsumerReader copy = addConsumer(consumer.name(), consumer.seenMillis());
             active(copy, consumer.activeMillis());
-            consumer.pending()
-                    .forEachRemaining(entry -> assign(entry.id(), copy, entry.deliveredMillis(), entry.deliveries()));
+            consumer.pending().forEachRemaining(entry -> {
+                memory.reserveForElement(BYTES_PER_PENDING_ENTRY);
+                assign(entry.id(), copy, entry.deliveredMillis(), entry.deliveries());
+            });
         });
     }
 

@@ -195,7 +195,7 @@ public abstract class ElementIterator {
 
         static Records ofTree(DataReader data, int tree) {
             TreeIterator entries = CountedBTree.iterator(data, tree);
-            return new Records(data, entries.size(), () -> entries.next() ? entries.record() : 0);
+            return new Records(data, entries.size(), entries::nextRecord);
         }
 
         static Records ofExpiringHash(DataReader data, int root) {

@@ -59,6 +59,17 @@ final class ElementRecord implements KeyLayout {
         return copy;
     }
 
+    /// Copies a record unchanged, after [reserving][Memory#reserveForElement] the memory for inserting it.
+    static int duplicate(Memory memory, int record) {
+        long at = memory.at(record);
+        int flags = memory.getByte(at);
+        long bytes = (long) header(flags) + elementLength(memory, at, flags) + valueLength(memory, at, flags);
+        memory.reserveForElement(bytes);
+        int copy = memory.allocate(bytes);
+        memory.copy(at, memory.at(copy), bytes);
+        return copy;
+    }
+
     private static int timeOffset(int flags) {
         return (flags & IS_LONG) == 0 ? SHORT_HEADER : LONG_HEADER;
     }
@@ -67,8 +78,8 @@ final class ElementRecord implements KeyLayout {
         return timeOffset(flags) + ((flags & HAS_TIME) == 0 ? 0 : Long.BYTES);
     }
 
-    private static boolean isLong(DataReader data, long record) {
-        return (data.getByte(record) & IS_LONG) != 0;
+    private static int elementLength(DataReader data, long record, int flags) {
+        return (flags & IS_LONG) != 0 ? data.getInt(record + 1) : data.getByte(record + 1) & MAX_SHORT;
     }
 
     /// The field's expiry as Unix time in milliseconds, or [HashValue#NO_TTL] if it has no TTL.
@@ -98,15 +109,20 @@ final class ElementRecord implements KeyLayout {
 
     @Override
     public int keyLength(DataReader data, long record) {
-        return isLong(data, record) ? data.getInt(record + 1) : data.getByte(record + 1) & MAX_SHORT;
+        return elementLength(data, record, data.getByte(record));
     }
 
     static long valueAt(DataReader data, long record) {
-        return LAYOUT.keyAt(data, record) + LAYOUT.keyLength(data, record);
+        int flags = data.getByte(record);
+        return record + header(flags) + elementLength(data, record, flags);
     }
 
     static int valueLength(DataReader data, long record) {
-        return isLong(data, record) ? data.getInt(record + 5) : data.getByte(record + 2) & MAX_SHORT;
+        return valueLength(data, record, data.getByte(record));
+    }
+
+    private static int valueLength(DataReader data, long record, int flags) {
+        return (flags & IS_LONG) != 0 ? data.getInt(record + 5) : data.getByte(record + 2) & MAX_SHORT;
     }
 
     static byte[] element(DataReader data, long record) {
@@ -118,7 +134,8 @@ final class ElementRecord implements KeyLayout {
     }
 
     static StoredBytes storedElement(DataReader data, long record) {
-        return new StoredBytes.InMemory(data, LAYOUT.keyAt(data, record), LAYOUT.keyLength(data, record));
+        int flags = data.getByte(record);
+        return new StoredBytes.InMemory(data, record + header(flags), elementLength(data, record, flags));
     }
 
     static StoredBytes storedValue(DataReader data, long record) {

@@ -1,8 +1,13 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.LinearHashTable;
+import io.redisreplicaset.datanode.structure.TableCopier;
 import io.redisreplicaset.datanode.structure.TableIterator;
+import io.redisreplicaset.datanode.structure.TableLoader;
+import io.redisreplicaset.datanode.structure.TreeAppender;
+import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -21,28 +26,37 @@ final class ElementTable {
         return new ElementTable(parts, LinearHashTable.create(parts.memory()));
     }
 
-    /// Creates a table that holds this many elements without rehashing.
-    static ElementTable create(ValueParts parts, long elements) {
-        ElementTable created = create(parts);
-        boolean _ = created.table.reserve(elements, Integer.MAX_VALUE);
-        return created;
+    /// Fills this new table with copies of another table's elements.
+    void copyAll(ElementTable source) {
+        TableCopier.copy(memory, source.root(), root(), record -> ElementRecord.duplicate(memory, record));
     }
 
-    /// Copies the table and its elements, without their TTLs.
-    ElementTable copy(ValueParts parts) {
-        ElementTable copy = create(parts, size());
-        TableIterator records = new TableIterator(memory, root());
-        for (int record = records.next(); record != 0; record = records.next()) {
-            copy.addCopyOf(record);
+    /// Fills this new table and the new `tree` with copies of another table's elements.
+    ///
+    /// @param sourceTree the tree that sorts them: all members by score, or the fields with a TTL by expiry
+    void copyAll(ElementTable source, int sourceTree, int tree) {
+        boolean _ = table.reserve(source.size(), Integer.MAX_VALUE);
+        TreeIterator sorted = CountedBTree.iterator(memory, sourceTree);
+        try (TableLoader loader = new TableLoader(memory, table);
+                TreeAppender appender = new TreeAppender(memory, tree)) {
+            for (int record = sorted.nextRecord(); record != 0; record = sorted.nextRecord()) {
+                int copy = ElementRecord.duplicate(memory, record);
+                loader.add(copy);
+                appender.append(sorted.number(), copy, 1);
+            }
+            if (sorted.size() < source.size()) {
+                source.copyFieldsWithoutTtl(loader);
+            }
         }
-        return copy;
     }
 
-    /// Adds a copy of another table's element, without its TTL, and returns the copy's off-heap reference.
-    int addCopyOf(int record) {
-        int copy = ElementRecord.copy(memory, record, HashValue.NO_TTL);
-        table.add(table.hashOf(copy), copy);
-        return copy;
+    private void copyFieldsWithoutTtl(TableLoader loader) {
+        TableIterator fields = new TableIterator(memory, root());
+        for (int field = fields.next(); field != 0; field = fields.next()) {
+            if (ElementRecord.time(memory, memory.at(field)) == HashValue.NO_TTL) {
+                loader.add(ElementRecord.duplicate(memory, field));
+            }
+        }
     }
 
     int root() {
@@ -143,6 +157,11 @@ final class ElementTable {
 
     /// Estimates the memory usage of the table and its records from a sample.
     long bytes(int samples) {
+        long records = samples >= size() ? TableIterator.recordBytes(memory, root()) : size() * averageBytes(samples);
+        return memory.sizeOf(root()) + size() * LinearHashTable.BYTES_PER_RECORD + records;
+    }
+
+    private long averageBytes(int samples) {
         long[] sampled = new long[2];
         for (long cursor = 0; sampled[0] < samples; ) {
             cursor = table.scan(cursor, record -> {
@@ -153,7 +172,6 @@ final class ElementTable {
                 break;
             }
         }
-        long average = sampled[0] == 0 ? 0 : sampled[1] / sampled[0];
-        return memory.sizeOf(root()) + size() * (average + LinearHashTable.BYTES_PER_RECORD);
+        return sampled[0] == 0 ? 0 : sampled[1] / sampled[0];
     }
 }

@@ -396,6 +396,17 @@ final class ExpiringFields {
         return makeRoot(memory, listpack().copy().reference());
     }
 
+    /// Copies the fields of this large hash into a new one with [Encoding#HASH].
+    void copyTableTo(HashValue target) {
+        if (tree().size() == 0) {
+            new ElementTable(parts, target.root()).copyAll(table());
+            return;
+        }
+        enableTtls(target);
+        ExpiringFields copy = new ExpiringFields(target);
+        copy.tree().fill(tree -> copy.table().copyAll(table(), treeOf(memory, hash.root()), tree));
+    }
+
     long bytes(int samples) {
         if (isListpack()) {
             return memory.sizeOf(hash.root()) + memory.sizeOf(of(memory, hash.root()));

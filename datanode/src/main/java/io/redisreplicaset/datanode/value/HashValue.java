@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.structure.LinearHashTable;
 import io.redisreplicaset.datanode.structure.Listpack;
 import io.redisreplicaset.datanode.structure.ListpackBatch;
 import java.util.function.Consumer;
@@ -315,20 +316,10 @@ public final class HashValue extends CollectionValue {
                     : listpack().copy().reference();
             return new HashValue(parts, encoding(), root, Holder.DETACHED);
         }
-        if (!hasTtls()) {
-            return new HashValue(parts, Encoding.HASH, table().copy(parts).root(), Holder.DETACHED);
-        }
-        HashValue copy =
-                new HashValue(parts, Encoding.HASH, ElementTable.create(parts).root(), Holder.DETACHED);
-        ElementIterator iterator = elements();
-        while (iterator.next()) {
-            byte[] field = iterator.element();
-            copy.put(field, iterator.value());
-            if (iterator.time() != NO_TTL) {
-                copy.expire(field, 0, field.length, iterator.time());
-            }
-        }
-        return copy;
+        HashValue empty = new HashValue(parts, Encoding.HASH, LinearHashTable.create(memory), Holder.DETACHED);
+        return hasTtls()
+                ? fillOrDiscard(empty, new ExpiringFields(this)::copyTableTo)
+                : fillOrDiscard(empty, copy -> copy.table().copyAll(table()));
     }
 
     @Override

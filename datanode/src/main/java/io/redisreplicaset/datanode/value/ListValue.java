@@ -2,8 +2,10 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.Listpack;
+import io.redisreplicaset.datanode.structure.TreeAppender;
 import io.redisreplicaset.datanode.structure.TreeCursor;
 import io.redisreplicaset.datanode.structure.TreeEnd;
+import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.function.ObjIntConsumer;
 
 /// A Redis list. A small list is one listpack, and a large one is a tree of listpacks indexed by position.
@@ -360,11 +362,19 @@ public final class ListValue extends CollectionValue {
         if (isListpack()) {
             return new ListValue(parts, Encoding.SHORT_LIST, listpack().copy().reference(), Holder.DETACHED);
         }
-        CountedBTree copy = new CountedBTree(memory, CountedBTree.create(memory, true));
-        for (TreeCursor cursor = tree().at(0); !cursor.isAtEnd(); cursor.next()) {
-            copy.at(copy.size()).insertBefore(0, listpack(cursor).copy().reference(), cursor.weight());
+        ListValue empty = new ListValue(parts, Encoding.LIST, CountedBTree.create(memory, true), Holder.DETACHED);
+        return fillOrDiscard(empty, this::copyListpacksTo);
+    }
+
+    private void copyListpacksTo(ListValue target) {
+        TreeIterator entries = CountedBTree.iterator(memory, root());
+        try (TreeAppender appender = new TreeAppender(memory, target.root())) {
+            while (entries.next()) {
+                Listpack listpack = new Listpack(memory, entries.record(), entries.number());
+                memory.reserveForElement(listpack.length());
+                appender.append(0, listpack.copy().reference(), entries.weight());
+            }
         }
-        return new ListValue(parts, Encoding.LIST, copy.root(), Holder.DETACHED);
     }
 
     @Override

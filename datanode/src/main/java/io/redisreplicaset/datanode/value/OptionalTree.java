@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.CountedBTree;
 import io.redisreplicaset.datanode.structure.SeekPredicate;
 import io.redisreplicaset.datanode.structure.TreeCursor;
+import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
@@ -113,10 +114,31 @@ final class OptionalTree {
         Objects.requireNonNull(tree()).add(order, number, record, 1);
     }
 
+    /// Fills this empty tree in bulk.
+    ///
+    /// @param filler receives the reference of a new [CountedBTree]
+    void fill(IntConsumer filler) {
+        setRoot(CountedBTree.create(memory, false));
+        try {
+            filler.accept(root());
+        } finally {
+            freeIfEmpty();
+        }
+    }
+
+    /// Iterates over the entries. The tree must not be empty.
+    TreeIterator iterator() {
+        return CountedBTree.iterator(memory, root());
+    }
+
     /// Removes the entry that `order` searches for: the first one for which it is false. The caller is responsible
     /// for freeing the entry's data.
     void remove(SeekPredicate order) {
         Objects.requireNonNull(tree()).remove(order);
+        freeIfEmpty();
+    }
+
+    private void freeIfEmpty() {
         if (size() == 0) {
             freeIncrementally(1, _ -> {});
         }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.value;
 
+import io.redisreplicaset.datanode.structure.LinearHashTable;
 import io.redisreplicaset.datanode.structure.Listpack;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.function.Consumer;
@@ -189,11 +190,14 @@ public final class SetValue extends CollectionValue {
 
     @Override
     public SetValue copy() {
-        int root = switch (encoding()) {
-            case NUMBER_SET -> numbers().copy().reference();
-            case SHORT_SET -> listpack().copy().reference();
-            default -> table().copy(parts).root();
-        };
+        if (encoding() == Encoding.SET) {
+            int table = LinearHashTable.create(memory);
+            SetValue empty = new SetValue(parts, Encoding.SET, table, Holder.DETACHED);
+            return fillOrDiscard(empty, copy -> copy.table().copyAll(table()));
+        }
+        int root = encoding() == Encoding.NUMBER_SET
+                ? numbers().copy().reference()
+                : listpack().copy().reference();
         return new SetValue(parts, encoding(), root, Holder.DETACHED);
     }
 

@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.structure.Listpack;
 import io.redisreplicaset.datanode.structure.ListpackBatch;
 import io.redisreplicaset.datanode.structure.SeekPredicate;
 import io.redisreplicaset.datanode.structure.TreeCursor;
-import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -22,7 +21,6 @@ import java.util.random.RandomGenerator;
 public final class SortedSetValue extends CollectionValue {
     private static final int TREE = 4;
     private static final int ROOT_SIZE = 8;
-    private static final SeekPredicate AT_END = (_, _) -> true;
 
     /// Defragmentation processes the sorted set's hash table first, then its tree. This offset is added to the
     /// cursor while it is in the tree.
@@ -357,13 +355,10 @@ public final class SortedSetValue extends CollectionValue {
             return new SortedSetValue(
                     parts, Encoding.SHORT_SORTED_SET, listpack().copy().reference(), Holder.DETACHED);
         }
-        ElementTable table = ElementTable.create(parts, size());
-        CountedBTree tree = new CountedBTree(memory, CountedBTree.create(memory, false));
-        TreeIterator members = CountedBTree.iterator(memory, treeOf(memory, root()));
-        while (members.next()) {
-            tree.add(AT_END, members.number(), table.addCopyOf(members.record()), 1);
-        }
-        return new SortedSetValue(parts, Encoding.SORTED_SET, createRoot(table.root(), tree.root()), Holder.DETACHED);
+        int tree = CountedBTree.create(memory, false);
+        int root = createRoot(ElementTable.create(parts).root(), tree);
+        SortedSetValue empty = new SortedSetValue(parts, Encoding.SORTED_SET, root, Holder.DETACHED);
+        return fillOrDiscard(empty, copy -> copy.table().copyAll(table(), treeOf(memory, root()), tree));
     }
 
     @Override

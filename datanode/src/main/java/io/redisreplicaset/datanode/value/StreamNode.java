@@ -48,11 +48,6 @@ public final class StreamNode {
         return base;
     }
 
-    /// Returns a copy of the listpack, as written to an RDB.
-    public byte[] toListpack() {
-        return reader.toListpack();
-    }
-
     /// A zero-copy view of the listpack.
     public StoredBytes storedListpack() {
         return new StoredBytes.InMemory(reader.data(), reader.start(), reader.length());

@@ -3,8 +3,9 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Listpack;
 import io.redisreplicaset.datanode.structure.ListpackBatch;
+import io.redisreplicaset.datanode.structure.TreeAppender;
 import io.redisreplicaset.datanode.structure.TreeCursor;
-import java.util.Iterator;
+import io.redisreplicaset.datanode.structure.TreeIterator;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -121,10 +122,15 @@ final class StreamNodeTree {
     ///
     /// @return the new node's off-heap reference
     int addNode(StreamId base, int packed) {
+        int record = createNode(base, packed);
+        tree.add(base.seekAfter(memory), base.millis(), record);
+        return record;
+    }
+
+    private int createNode(StreamId base, int packed) {
         int record = memory.allocate(StreamNode.RECORD_SIZE);
         base.write(memory, memory.at(record));
         memory.putInt(memory.at(record) + StreamNode.PACKED, packed);
-        tree.add(base.seekAfter(memory), base.millis(), record);
         return record;
     }
 
@@ -225,21 +231,37 @@ final class StreamNodeTree {
 
     // ---- Copying, measuring, freeing and defragmenting the stream nodes
 
-    void copyAll(Iterator<StreamNode> nodes) {
-        while (nodes.hasNext()) {
-            StreamNode node = nodes.next();
-            addNode(node.base(), Listpack.of(memory, node.toListpack()).reference());
+    /// Fills this empty tree with copies of another stream's nodes.
+    void copyAll(StreamNodeTree source) {
+        if (source.tree.size() > 0) {
+            tree.fill(root -> appendCopies(source.tree.iterator(), root));
         }
+    }
+
+    private void appendCopies(TreeIterator nodes, int root) {
+        try (TreeAppender appender = new TreeAppender(memory, root)) {
+            while (nodes.next()) {
+                appender.append(nodes.number(), copyNode(nodes.record()), 1);
+            }
+        }
+    }
+
+    private int copyNode(int record) {
+        Listpack listpack = packed(record);
+        memory.reserveForElement(listpack.length());
+        StreamId base = StreamId.read(memory, memory.at(record));
+        return createNode(base, listpack.copy().reference());
     }
 
     /// Estimates the memory usage from the first `samples` stream nodes.
     long bytes(long samples) {
+        if (tree.size() == 0) {
+            return 0;
+        }
         long bytes = 0;
         long sampled = 0;
-        TreeCursor cursor = tree.cursor((_, _) -> false);
-        for (; cursor != null && !cursor.isAtEnd() && sampled < samples; cursor.next()) {
-            bytes += memory.sizeOf(packed(cursor.record()).reference());
-            sampled++;
+        for (TreeIterator nodes = tree.iterator(); sampled < samples && nodes.next(); sampled++) {
+            bytes += memory.sizeOf(packed(nodes.record()).reference());
         }
         long average = sampled == 0 ? 0 : bytes / sampled;
         return tree.size() * (average + StreamNode.RECORD_SIZE + OptionalTree.BYTES_PER_ENTRY) + tree.bytes();

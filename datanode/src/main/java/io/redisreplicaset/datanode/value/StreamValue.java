@@ -246,22 +246,28 @@ public final class StreamValue extends CollectionValue {
     // ---- Copying, measuring, freeing and defragmenting the stream
 
     /// Copies another stream's contents into this one, which must be empty.
-    private void copyAll(StreamReader other) {
-        nodes().copyAll(other.nodes());
+    private void copyAll(StreamValue source) {
+        StreamReader other = source.reader();
+        nodes().copyAll(source.nodes());
         setLength(other.length());
         setMetadata(other.lastId(), other.highestDeletedId(), other.added());
-        other.groups().forEachRemaining(group -> addGroup(group.name()).copyAll(group));
+        other.groups().forEachRemaining(group -> {
+            memory.reserveForElement(group.storedName().length());
+            addGroup(group.name()).copyAll(group);
+        });
         IdempotencyReader table = other.idempotency();
         if (table != null) {
-            table.ids().forEachRemaining(setIdempotency(table.header())::put);
+            IdempotencyTable copy = setIdempotency(table.header());
+            table.ids().forEachRemaining(id -> {
+                memory.reserveForElement((long) id.producer().length + id.message().length);
+                copy.put(id);
+            });
         }
     }
 
     @Override
     public StreamValue copy() {
-        StreamValue copy = create(parts);
-        copy.copyAll(reader());
-        return copy;
+        return fillOrDiscard(create(parts), copy -> copy.copyAll(this));
     }
 
     @Override

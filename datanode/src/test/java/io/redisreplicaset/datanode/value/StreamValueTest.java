@@ -330,7 +330,7 @@ final class StreamValueTest {
             addAny();
         }
         StreamNode streamNode = stream.reader().nodes().next();
-        byte[] sound = streamNode.toListpack();
+        byte[] sound = streamNode.storedListpack().bytes();
         assertThat(StreamNode.isValid(streamNode.base(), sound)).isTrue();
         for (int i = 0; i < 500; i++) {
             byte[] damaged = sound.clone();
