@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.resp;
+import java.util.stream.Stream;
 import java.util.List;
 
 /// Several pipelined requests, parsed in one pass so that their keys can be prefetched before the first one runs.
@@ -7,7 +8,7 @@ import java.util.List;
 /// handles that request and reports any error. A batch does not apply the limits for unauthenticated clients.
 public final class RequestBatch {
     static final int MAX_REQUESTS = 32;
-    static final int MAX_ARGUMENTS = 1024;
+    static final int MAX_ARGUMENTS = 512;
 
     /// A length of five digits is below the minimum of `proto-max-bulk-len`, so that limit needs no check.
     private static final int MAX_DIGITS = 5;
@@ -15,15 +16,12 @@ public final class RequestBatch {
     private static final int CRLF_BYTES = 2;
     private static final byte[] NO_BYTES = {};
 
-    private final Request request = new Request();
-    private final int[] offsets = new int[MAX_ARGUMENTS];
-    private final int[] lengths = new int[MAX_ARGUMENTS];
+    private final Request[] requests = Stream.generate(Request::new).limit(MAX_REQUESTS).toArray(Request[]::new);
 
-    /// For each request, and for the end of the batch: its position in the buffer, and its index in [#offsets].
-    private final int[] starts = new int[MAX_REQUESTS + 1];
+/// The number of entries in [#requests] that may refer to a buffer.
+private int used;
 
-    private final int[] firstArguments = new int[MAX_REQUESTS + 1];
-    private byte[] buffer = NO_BYTES;
+private byte[] buffer = NO_BYTES;
     private int size;
     private int at;
 
@@ -32,10 +30,11 @@ public boolean parse(byte[] bytes, int from, int to) {
         buffer = bytes;
         at = from;
         size = 0;
-        starts[0] = from;
-        while (!isFull() && parseRequest(bytes, to)) {
-            starts[++size] = at;
-        }
+        while (!isFull() && at < to) {
+used = Math.max(used, size + 1);
+if (!parseRequest(requests[size], bytes, to)) { break; }
+size++;
+}
 return size > 0;
     }
 
@@ -49,46 +48,32 @@ public boolean isFull() { return size == MAX_REQUESTS; }
         return buffer;
     }
 
-    /// The buffer position of a request. For the index [#size], it is the end of the batch.
-    public int start(int index) {
-        return starts[index];
-    }
+/// The buffer position after a request.
+public int end(int index) { return requests[index].rawOffset() + requests[index].rawLength(); }
 
-    /// Returns a request. The next call reuses the object.
-    public Request request(int index) {
-        request.begin(buffer);
-        for (int argument = firstArguments[index]; argument < firstArguments[index + 1]; argument++) {
-            request.add(offsets[argument], lengths[argument]);
-        }
-        request.locate(starts[index], starts[index + 1] - starts[index], true, List.of());
-        return request;
-    }
+public Request request(int index) { return requests[index]; }
 
     /// Drops the reference to the buffer, which may be large.
     public void clear() {
         buffer = NO_BYTES;
         size = 0;
-        request.trim(MAX_ARGUMENTS);
+        while (used > 0) { requests[--used].trim(MAX_ARGUMENTS); }
     }
 
-    private boolean parseRequest(byte[] bytes, int to) {
-        int count = parseHeader(bytes, to, '*');
-        int end = firstArguments[size] + count;
-        if (count <= 0 || end > MAX_ARGUMENTS) {
-            return false;
-        }
-        for (int argument = firstArguments[size]; argument < end; argument++) {
-            int length = parseHeader(bytes, to, '$');
-            if (length < 0 || to - at < length + CRLF_BYTES || !isCrlf(bytes, at + length)) {
-                return false;
-            }
-            offsets[argument] = at;
-            lengths[argument] = length;
-            at += length + CRLF_BYTES;
-        }
-        firstArguments[size + 1] = end;
-        return true;
-    }
+private boolean parseRequest(Request request, byte[] bytes, int to) {
+int start = at;
+int count = parseHeader(bytes, to, '*');
+if (count <= 0 || count > MAX_ARGUMENTS) { return false; }
+request.begin(bytes);
+while (request.count() < count) {
+int length = parseHeader(bytes, to, '$');
+if (length < 0 || to - at < length + CRLF_BYTES || !isCrlf(bytes, at + length)) { return false; }
+request.add(at, length);
+at += length + CRLF_BYTES;
+}
+request.locate(start, at - start, true, List.of());
+return true;
+}
 
     /// Consumes a line such as `$12` and returns its number, or -1 if there is no such line.
     private int parseHeader(byte[] bytes, int to, char type) {

@@ -44,7 +44,7 @@ private int compareWithParser(byte[] input, long seed) {
 RequestParser parser = new RequestParser();
 batch.parse(input, 0, input.length);
 for (int i = 0; i < batch.size(); i++) {
-assertThat(parser.parse(input, batch.start(i), input.length)).as("seed %s", seed).isTrue();
+assertThat(parser.parse(input, i == 0 ? 0 : batch.end(i - 1), input.length)).as("seed %s", seed).isTrue();
 assertThat(layout(batch.request(i))).as("seed %s", seed).isEqualTo(layout(parser.request()));
 }
 return batch.size();
@@ -63,7 +63,7 @@ void leaves_incomplete_and_unusual_requests_to_the_parser(String input) { assert
 @Test
 void ends_at_its_limits() {
 assertThat(parse(requestOf(1).repeat(100))).isEqualTo(RequestBatch.MAX_REQUESTS);
-assertThat(parse(requestOf(RequestBatch.MAX_ARGUMENTS / 2).repeat(3))).isEqualTo(2);
+assertThat(parse(requestOf(RequestBatch.MAX_ARGUMENTS))).isOne();
 assertThat(parse(requestOf(RequestBatch.MAX_ARGUMENTS + 1))).isZero();
 assertThat(parse("*1\r\n$100000\r\n" + "x".repeat(100_000) + "\r\n")).isZero();
 }

@@ -42,7 +42,7 @@ public int prefetch(Client client, byte[] buffer, int from, int to) {
 if (keyspace.memory().usedBytes() < MIN_BYTES) { return to; }
 ahead.parse(buffer, from, to);
 int next = prefetch(client, ahead, 0);
-int position = next == ahead.size() && !ahead.isFull() ? to : ahead.start(next);
+int position = next == ahead.size() && !ahead.isFull() ? to : ahead.end(next - 1);
 ahead.clear();
 forgetHashes();
 return position;

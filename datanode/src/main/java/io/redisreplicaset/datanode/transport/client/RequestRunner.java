@@ -53,7 +53,7 @@ private boolean runBatch(Client client, RequestBatch batch) {
 int prefetched = 0;
 for (int index = 0; index < batch.size() && client.isAuthenticated(); index++) {
 if (index == prefetched) { prefetched = engine.prefetcher().prefetch(client, batch, index); }
-at = batch.start(index + 1);
+at = batch.end(index);
 if (!execute(client, batch.request(index))) { return false; }
 }
 return true;
