@@ -7,6 +7,7 @@ reads the key with the script and with MGET, and prints `ok key` with the three 
 import functools
 import itertools
 import os
+import re
 import runpy
 import shutil
 import subprocess
@@ -17,7 +18,7 @@ from dataclasses import dataclass, field
 
 from local_shards import HOST, LocalShards
 from local_tls import LocalTls
-from routing import spread_keys
+from routing import call, spread_keys
 from sentinels import ROOT
 from sharded_set import repeating
 
@@ -59,6 +60,7 @@ class Results:
     errors: list[str] = field(default_factory=list)
     wrong_replies: list[str] = field(default_factory=list)
     unacknowledged_increments: int = 0
+    ended_by_new_shard: int = 0
 
 
 class Client:
@@ -119,13 +121,24 @@ class Client:
             self._record(f"error {[reply for reply in replies if not reply.isdigit()][:1]}")
 
     def _run_benchmark(self) -> None:
+        owners = self._slot_owners()
         # With the default of 50 connections, the TLS handshakes of each run would starve the other clients.
         succeeded, lines = self.endpoint.run_tool("redis-benchmark", *"--cluster -q -t set,get -n 1000 -c 8".split())
         if succeeded:
             self.results.successes += 1
             self.streak += KEYS
+        elif (unknown := re.search(r"could not find node with ID (\w+)", "".join(lines))) and unknown[1] not in owners:
+            # redis-benchmark exits when slots move to a master that had none at its start.
+            self.results.ended_by_new_shard += 1
+            self.streak = 0
         else:
             self._record(f"error {lines[-2:]}")
+
+    def _slot_owners(self) -> set[str]:
+        """Returns the IDs of the masters that have slots in the routing map of every master."""
+        maps = [call(master.connect(), "CLUSTER", "SLOTS") for master in self.endpoint.servers.masters.values()]
+        owners = [{master[2].decode() for _, _, master, *_ in ranges} for ranges in maps]
+        return set.intersection(*owners) if owners else set()
 
     def _record(self, line: str) -> None:
         if not line.startswith("ok "):

@@ -10,7 +10,7 @@ from typing import Any
 from data_node import DataNode
 from sentinels import ROOT, RRS, free_ports
 from servers import NODE
-from sharded_set import ShardedSet
+from sharded_set import ShardedSet, java_processes
 
 HOST = "127.0.0.1"
 PORT_RANGE = 1400  # Checked in advance, for six shards. `rrs local` reports a conflict beyond them.
@@ -26,6 +26,8 @@ def fresh_directory(name: str) -> Path:
 
 
 class LocalShards(ShardedSet):
+    restarts_with_operator = True
+
     def __init__(self, directory: Path, shards: int, template: dict[str, Any], node_program: Path = NODE) -> None:
         if not RRS.exists():
             sys.exit(f"{RRS} not found: run `make build` first")
@@ -65,7 +67,7 @@ class LocalShards(ShardedSet):
         if self.process.poll() is not None:
             self._launch()
         nodes = []
-        for entry in Path("/proc").glob("[0-9]*"):
+        for entry in java_processes():
             with suppress(OSError, KeyError):
                 if int((entry / "stat").read_text().rpartition(")")[2].split()[1]) == self.process.pid:
                     nodes.append(node_of(entry))

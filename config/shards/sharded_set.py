@@ -8,6 +8,7 @@ import time
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from pathlib import Path
 from typing import Any
 
 from data_node import DataNode
@@ -18,6 +19,8 @@ from sentinels import wait_until
 NAME = "orders"
 SETTLE_SECONDS = 300
 UNAVAILABLE = (OSError, Refused)
+# With a dozen short-lived JVMs on one machine, the optimizing compiler costs more CPU time than it saves.
+NODE_JAVA_OPTIONS = "-XX:TieredStopAtLevel=1"
 
 
 @contextmanager
@@ -46,8 +49,19 @@ def repeating(step: Callable[[], object], pause_seconds: float) -> Iterator[None
             raise failures[0]
 
 
+def java_processes() -> list[Path]:
+    """Returns their directories in /proc."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError), open(f"/proc/{pid}/comm", "rb", buffering=0) as name:
+            if name.read() == b"java\n":
+                found.append(Path("/proc", pid))
+    return found
+
+
 class ShardedSet(ABC):
     refresh_seconds = 0.25
+    restarts_with_operator = False
 
     def __init__(self, shards: int, template: dict[str, Any]) -> None:
         self.shards = shards
@@ -88,7 +102,10 @@ class ShardedSet(ABC):
         self.apply(json.dumps({**header, "spec": {"shards": shards, "template": self.template}}))
 
     def kill_master(self, shard: int) -> None:
-        os.kill(self.masters[shard].pid, signal.SIGKILL)
+        self.kill(self.masters[shard].pid)
+
+    def kill(self, pid: int) -> None:
+        os.kill(pid, signal.SIGKILL)
 
     def members(self, shard: int) -> list[DataNode]:
         return [node for node in self.nodes if node.shard == shard]
@@ -105,11 +122,12 @@ class ShardedSet(ABC):
     def is_settled(self) -> bool:
         """Whether exactly the desired shards run, healthy and with equal shares of the slots."""
         desired = set(range(self.shards))
+        if {node.shard for node in self.nodes} != desired:
+            return False
         with suppress(KeyError, *UNAVAILABLE):
             reports = [self.masters[shard].report() for shard in desired]
             return (
-                {node.shard for node in self.nodes} == desired
-                and all(each.is_idle and abs(each.slot_count() - SLOTS / self.shards) < 1 for each in reports)
+                all(each.is_idle and abs(each.slot_count() - SLOTS / self.shards) < 1 for each in reports)
                 and all(map(self.is_healthy, desired))
                 and len({node.report().fields["map"] for node in self.nodes}) == 1
                 and reports[0].fields["map"] != ""
@@ -124,8 +142,9 @@ class ShardedSet(ABC):
         known = {node.pid: node for node in self.nodes}
         self.nodes = [known.get(node.pid, node) for node in self.discover()]
         masters = {}
-        for node in self.nodes:
+        # The last masters go first, so that replicas are asked only during a failover.
+        for node in sorted(self.nodes, key=lambda each: self.masters.get(each.shard) is not each):
             with suppress(*UNAVAILABLE):
-                if node.status()["role"] == "master":
+                if node.shard not in masters and node.status()["role"] == "master":
                     masters[node.shard] = node
         self.masters = masters

@@ -15,8 +15,8 @@ from sentinels import wait_until
 from sharded_set import ShardedSet, repeating
 
 LISTS = 512
-PIPELINE = 50
-PROBES = 10
+PIPELINE = 100
+PROBES = 20
 BULK_PIPELINE = 1000
 REJECTIONS = {"MOVED", "TRYAGAIN", "CLUSTERDOWN", "READONLY", "LOADING", "NOREPLICAS", "MASTERDOWN"}
 
@@ -25,7 +25,8 @@ class Load:
     def __init__(self, servers: ShardedSet, static_keys: int, rate: int) -> None:
         self.servers = servers
         self.rate = rate
-        self.static_keys = [f"static:{number}" for number in range(static_keys)]
+        # Long names make a cleanup too large to finish while it cannot commit.
+        self.static_keys = [f"static:{number:057}" for number in range(static_keys)]
         self.keys = spread_keys(LISTS)
         self.histories = {key: History() for key in self.keys}
         self.values = itertools.count()
@@ -100,6 +101,7 @@ class Writer:
         self.load = load
         self.shard = shard
         self.is_direct = is_direct
+        self.master: DataNode | None = None
         self.link: Connection | None = None
         self.accepted: set[str] = set()
         self.errors: Counter[str] = Counter()
@@ -107,9 +109,12 @@ class Writer:
     def write(self) -> None:
         masters = self.load.servers.masters
         time.sleep(PIPELINE * 2 * max(1, len(masters)) / self.load.rate)
+        if self.is_direct and not self.accepted and masters.get(self.shard) is not self.master:
+            self.link = None
         if self.link:
             self._send_pipeline(self.link)
         elif master := masters.get(self.shard):
+            self.master = master
             self.link = master.connect(None if self.is_direct else master.announced_address())
 
     def _send_pipeline(self, link: Connection) -> None:
@@ -125,8 +130,6 @@ class Writer:
                 self._record(key, value, link.read())
         except OSError:
             self.errors["disconnected"] += 1
-            self.link = None
-        if not self.accepted and self.is_direct:  # The data node may have become a replica.
             self.link = None
 
     def _record(self, key: str, value: int, reply: int | Refused) -> None:
