@@ -21,12 +21,12 @@ import javax.net.ssl.SSLContext;
 ///
 /// The operator chose the node from a status that may be seconds old. This class therefore reads the master's current
 /// position, and starts the snapshot only once the node has reached it.
-record BackupSource(Address node, Address master, Optional<SSLContext> tls, List<String> passwords) {
+record BackupSource(
+        Address node, Address master, Optional<SSLContext> tls, List<String> passwords, FirstConnection.Pause pause) {
     static final Duration REPLY = Duration.ofSeconds(10);
     private static final Duration CATCH_UP = Duration.ofSeconds(30);
 
-    /// Short, because the backup of a sharded set polls while writes are paused.
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /// The read timeout for SYNC. A data node sends a keepalive newline every second while it writes the RDB.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
@@ -41,7 +41,7 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
             wanted = positionOfMaster(connection);
         }
         try (NodeConnection connection = connect(node)) {
-            awaitPosition(connection, wanted);
+            awaitPosition(connection, wanted, POLL_INTERVAL);
             if (connection.call(REPLY, List.of("REPLCONF", "rdb-only", "1")) instanceof RespReply.Failure(String why)) {
                 throw new ProtocolException(node.host() + " refused to send a snapshot: " + why);
             }
@@ -83,7 +83,7 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
     }
 
     /// Waits until the data node has reached `wanted`, and returns its position.
-    HistoryPosition awaitPosition(NodeConnection connection, HistoryPosition wanted)
+    HistoryPosition awaitPosition(NodeConnection connection, HistoryPosition wanted, Duration pollInterval)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + CATCH_UP.toNanos();
         Seen seen = readStatus(connection);
@@ -92,7 +92,7 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
                 throw new IOException(node.host() + " is not in sync: wanted " + wanted + ", got " + seen.position()
                         + " after " + CATCH_UP.toSeconds() + " s");
             }
-            Thread.sleep(POLL_INTERVAL);
+            pause.of(pollInterval);
             seen = readStatus(connection);
         }
         return seen.position();

@@ -22,6 +22,9 @@ final class CutConnections implements CutShard {
     /// Shorter than a master's longest pause, and than the time before a data node's first keepalive newline.
     private static final Duration SNAPSHOT_START_TIMEOUT = Duration.ofMillis(900);
 
+    /// Short, because writes are paused while the data node catches up.
+    private static final Duration PAUSED_POLL_INTERVAL = Duration.ofMillis(2);
+
     private final BackupSource source;
     private final NodeConnection master;
     private final NodeConnection node;
@@ -43,7 +46,7 @@ final class CutConnections implements CutShard {
         try {
             readMaster("CHECK");
             // Catch up before the pause, so that little remains to wait for during it.
-            source.awaitPosition(node, masterPosition);
+            source.awaitPosition(node, masterPosition, BackupSource.POLL_INTERVAL);
             call(node, source.node(), "RESERVE");
             return Optional.empty();
         } catch (TryAgain notYet) {
@@ -69,7 +72,8 @@ final class CutConnections implements CutShard {
     @Override
     public void beginSnapshot() throws IOException, InterruptedException {
         String host = source.node().host();
-        if (source.awaitPosition(node, masterPosition).historyEpoch() != masterPosition.historyEpoch()) {
+        HistoryPosition reached = source.awaitPosition(node, masterPosition, PAUSED_POLL_INTERVAL);
+        if (reached.historyEpoch() != masterPosition.historyEpoch()) {
             throw new IOException(
                     host + " has a later master than " + source.master().host());
         }

@@ -144,7 +144,8 @@ public final class TransferCommand {
             List<BackupSource> sources = new ArrayList<>();
             for (int i = 0; i < wanted; i++) {
                 List<String> passwords = Files.readAllLines(passwordFiles.get(i));
-                sources.add(new BackupSource(address(nodes.get(i)), address(masters.get(i)), context, passwords));
+                sources.add(new BackupSource(
+                        address(nodes.get(i)), address(masters.get(i)), context, passwords, Thread::sleep));
             }
             return sources;
         }
