@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /// Builds the PVC of a data node.
 public final class NodeVolumes {
+    /// The annotation on the PVCs of a restored shard until all shards are restored. It outlives the sharded set.
+    public static final String UNFINISHED_RESTORE = RedisReplicaSet.GROUP + "/unfinished-restore";
+
     /// Each volume is written by one pod, on one Kubernetes node at a time.
     private static final String ACCESS_MODE = "ReadWriteOnce";
 
@@ -46,6 +49,10 @@ public final class NodeVolumes {
                 .build());
     }
 
+    public static boolean isRestoring(PersistentVolumeClaim pvc) {
+        return pvc.getMetadata().getAnnotations().containsKey(UNFINISHED_RESTORE);
+    }
+
     /// The name of the PVC that holds the pod's data; empty for an emptyDir.
     public static Optional<String> mountedBy(Pod pod) {
         return pod.getSpec().getVolumes().stream()
@@ -75,6 +82,12 @@ public final class NodeVolumes {
             case RETAIN -> Metadata.unowned(set, pvc, labels);
             case DELETE -> Metadata.owned(set, pvc, labels);
         };
+        // A shard has `spec.bootstrap` until its sharded set's first round, and restores nothing on retained PVCs.
+        if (set.getSpec().shard() != null
+                && set.getSpec().bootstrap() != null
+                && SetIdentity.on(set).isEmpty()) {
+            metadata.addToAnnotations(UNFINISHED_RESTORE, "true");
+        }
         // Record the replica set's id, so that a later replica set of the same name can reuse the data.
         return UserMetadata.addToPvc(metadata.addToAnnotations(PruneProtection.ANNOTATIONS), set.getSpec())
                 .addToAnnotations(SetIdentity.ANNOTATION, SetIdentity.of(set));

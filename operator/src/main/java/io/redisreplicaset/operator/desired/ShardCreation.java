@@ -70,6 +70,19 @@ public record ShardCreation(RedisShardedSet parent, int index) {
                         + " spec.adopt as that one, or delete " + set + " and its PVCs");
     }
 
+    /// Returns an obstacle if an earlier sharded set of this name was deleted during its restore. A new one would
+    /// skip the restore, and serve a part of the backup.
+    ///
+    /// @param labelled the PVCs that have the label of the sharded set, which has no shard yet
+    public Optional<String> unfinishedRestore(List<PersistentVolumeClaim> labelled) {
+        return labelled.stream()
+                .filter(pvc -> NodeVolumes.isRestoring(pvc) && !hasStarted())
+                .findFirst()
+                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that did not finish."
+                        + " Delete the PVCs of all shards to restore again, or remove their annotation "
+                        + NodeVolumes.UNFINISHED_RESTORE + " to serve the data that they have");
+    }
+
     private Optional<String> adoptionObstacle(RedisReplicaSet present, String subject) {
         List<Problem> differences = ShardedSetRules.adoptionProblems(parent, present);
         if (!differences.isEmpty()) {

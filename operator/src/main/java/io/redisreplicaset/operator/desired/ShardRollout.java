@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.api.TlsMode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import java.util.function.BiPredicate;
 /// template therefore stops at the first shard. `paused`, `hibernated` and `source` reach all shards at once.
 public final class ShardRollout {
     private static final Set<ConditionType> MUST_NOT_FAIL = Set.of(ConditionType.READY, ConditionType.CONFIG_APPLIED);
+    private static final Set<TlsMode> INCOMPATIBLE_MODES = Set.of(TlsMode.NO, TlsMode.REQUIRED);
 
     private ShardRollout() {}
 
@@ -44,14 +46,38 @@ public final class ShardRollout {
         if (!writes.isEmpty() || template.paused() || template.hibernated() || isMigrating) {
             return writes;
         }
-        List<Integer> outdated = outdated(parent, shards);
+        Map<Integer, RedisReplicaSet> stage = nextStage(parent, shards);
+        List<Integer> outdated = indexes(
+                shards,
+                (index, shard) -> !Objects.requireNonNull(stage.get(index)).getSpec().equals(shard.getSpec()));
         List<Integer> unsettled = indexes(shards, (_, shard) -> !isSettled(shard));
         if (!outdated.isEmpty() && outdated.containsAll(unsettled)) {
             // An unhealthy shard goes first: the new template may be its fix, and no second shard is disturbed.
             int index = unsettled.isEmpty() ? outdated.getFirst() : unsettled.getFirst();
-            writes.put(index, ShardSets.set(parent, index));
+            writes.put(index, Objects.requireNonNull(stage.get(index)));
         }
         return writes;
+    }
+
+    /// Returns what each shard should run next. That is the template, unless one shard would then require TLS while
+    /// another lacks it, so that no client or backup could reach both. Then the shards first get `allowPlain`.
+    private static Map<Integer, RedisReplicaSet> nextStage(
+            RedisShardedSet parent, Map<Integer, RedisReplicaSet> shards) {
+        RedisReplicaSetSpec template = parent.getSpec().template();
+        TlsMode goal = tlsMode(template);
+        boolean needsBoth = shards.values().stream()
+                .anyMatch(shard -> EnumSet.of(goal, tlsMode(shard.getSpec())).equals(INCOMPATIBLE_MODES));
+        Map<Integer, RedisReplicaSet> stage = new TreeMap<>();
+        shards.forEach((index, shard) -> stage.put(
+                index,
+                needsBoth && tlsMode(shard.getSpec()) != goal
+                        ? ShardSets.withTlsAndPlaintext(parent, index, shard.getSpec())
+                        : ShardSets.set(parent, index)));
+        return stage;
+    }
+
+    private static TlsMode tlsMode(RedisReplicaSetSpec spec) {
+        return TlsSetup.wantedBy(spec).mode();
     }
 
     /// Returns the indexes of the shards whose spec differs from the template, in ascending order.
@@ -71,7 +97,7 @@ public final class ShardRollout {
         return status.phase() == Phase.HIBERNATED
                 || (status.phase() == Phase.RUNNING
                         && status.updatedReplicas() == shard.getSpec().replicas()
-                        && tls == TlsSetup.wantedBy(shard.getSpec()).mode()
+                        && tls == tlsMode(shard.getSpec())
                         && status.conditions().stream().noneMatch(ShardRollout::haltsRollout));
     }
 

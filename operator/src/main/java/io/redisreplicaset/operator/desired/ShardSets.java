@@ -80,6 +80,16 @@ public final class ShardSets {
         return withSpec(parent, index, spec);
     }
 
+    /// Builds a shard's replica set with `tls.allowPlain`. If the template has no TLS, it keeps its current settings.
+    static RedisReplicaSet withTlsAndPlaintext(RedisShardedSet parent, int index, RedisReplicaSetSpec current) {
+        ObjectNode spec = JSON.valueToTree(set(parent, index).getSpec());
+        if (!spec.hasNonNull("tls")) {
+            spec.set("tls", JSON.valueToTree(current.tls()));
+        }
+        spec.withObjectProperty("tls").put("allowPlain", true);
+        return withSpec(parent, index, spec);
+    }
+
     private static RedisReplicaSet withSpec(RedisShardedSet parent, int index, ObjectNode spec) {
         spec.set("source", JSON.valueToTree(source(parent, index)));
         RedisReplicaSet set = new RedisReplicaSet();

@@ -13,6 +13,10 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsStatus;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +165,57 @@ final class ShardSetsTest {
 
         assertThat(ShardRollout.next(parent("hibernated: true, image: new"), shards, false))
                 .isEmpty();
+    }
+
+    @Test
+    void all_shards_accept_tls_and_plaintext_before_any_refuses_one_of_them() {
+        assertThat(rollOut(parent("tls: {secretName: mine}")))
+                .containsExactly("0 preferred", "1 preferred", "2 preferred", "0 required", "1 required", "2 required");
+        assertThat(ShardRollout.next(ORIGINAL, shards, false).values())
+                .extracting("spec.tls.secretName")
+                .containsExactly("mine");
+        assertThat(rollOut(ORIGINAL))
+                .containsExactly("0 preferred", "1 preferred", "2 preferred", "0 no", "1 no", "2 no");
+    }
+
+    @Test
+    void one_shard_without_tls_does_not_open_the_others_to_plaintext() {
+        assertThat(rollOut(parent("tls: {}"))).isNotEmpty();
+        shards.put(1, shard(ORIGINAL, 1, Phase.RUNNING));
+
+        assertThat(rollOut(parent("tls: {}"))).containsExactly("1 preferred", "1 required");
+    }
+
+    @Test
+    void a_new_set_does_not_start_on_the_pvcs_of_an_unfinished_restore() {
+        RedisShardedSet restored = SpecYaml.shardedSet(
+                "orders", "{shards: 2, bootstrap: {fromBackup: {name: b}}, template: {" + VOLUMES + "}}");
+        List<PersistentVolumeClaim> left = pvcs(shard(restored, 1, Phase.RUNNING));
+
+        for (RedisShardedSet again : List.of(restored, ORIGINAL)) {
+            ShardCreation creation = new ShardCreation(again, 0);
+            assertThat(creation.unfinishedRestore(left)).get().asString().startsWith("PVC data-orders-s1-0 is left");
+            assertThat(creation.unfinishedRestore(pvcs(shard(ORIGINAL, 1, Phase.RUNNING))))
+                    .isEmpty();
+        }
+    }
+
+    /// Lets each update succeed, and returns the index and the TLS mode of each.
+    private List<String> rollOut(RedisShardedSet parent) {
+        List<String> updates = new ArrayList<>();
+        for (int step = 0; step < 3 * shards.size(); step++) {
+            ShardRollout.next(parent, shards, false).forEach((index, desired) -> {
+                TlsMode mode = TlsSetup.wantedBy(desired.getSpec()).mode();
+                RedisReplicaSet updated = shard(parent, index, Phase.RUNNING);
+                updated.setSpec(desired.getSpec());
+                updated.setStatus(updated.getStatus().toBuilder()
+                        .tls(new TlsStatus(mode, "", Instant.EPOCH))
+                        .build());
+                shards.put(index, updated);
+                updates.add(index + " " + mode.directive());
+            });
+        }
+        return updates;
     }
 
     private static List<PersistentVolumeClaim> pvcs(RedisReplicaSet set) {

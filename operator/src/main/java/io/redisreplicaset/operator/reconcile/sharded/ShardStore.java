@@ -81,6 +81,9 @@ record ShardStore(OperatorEnvironment env, InformerEventSource<RedisReplicaSet, 
             obstacle = obstacle.or(() -> creation.earlierFirstShard(list(parent, RedisReplicaSet.class, ofAll)))
                     .or(() -> creation.earlierFirstShard(list(parent, PersistentVolumeClaim.class, ofAll)));
         }
+        if (present.isEmpty() && of(parent).isEmpty()) {
+            obstacle = obstacle.or(() -> creation.unfinishedRestore(list(parent, PersistentVolumeClaim.class, ofAll)));
+        }
         if (obstacle.isPresent()) {
             throw new IllegalStateException(obstacle.get());
         }

@@ -25,6 +25,7 @@ import io.redisreplicaset.operator.topology.model.ClusterView;
 import io.redisreplicaset.operator.topology.model.DiskSpace;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -282,6 +283,9 @@ public final class PvcReconciler {
         if (shardedSet != null
                 && !shardedSet.equals(actual.getMetadata().getLabels().get(Labels.SHARDED_SET))) {
             metadata.put("labels", Map.of(Labels.SHARDED_SET, shardedSet));
+        }
+        if (NodeVolumes.isRestoring(actual) && !NodeVolumes.isRestoring(wanted)) {
+            metadata.put("annotations", Collections.singletonMap(NodeVolumes.UNFINISHED_RESTORE, null));
         }
         return metadata.isEmpty() ? Map.of() : Map.of("metadata", metadata);
     }

@@ -30,6 +30,18 @@ final class PvcReconcilerTest {
                 .containsEntry("metadata", Map.of("labels", Map.of(Labels.SHARDED_SET, "orders")));
     }
 
+    @Test
+    void the_pvc_of_a_restored_shard_is_marked_until_the_shard_loses_its_bootstrap() {
+        String spec = "persistence: {enabled: true, size: 1Gi}, shard: {of: orders, index: 0}";
+        var restoring = SpecYaml.set("cache", "{" + spec + ", bootstrap: {fromBackup: {name: b}}}");
+        var restored = SpecYaml.set("cache", "{" + spec + "}");
+        PersistentVolumeClaim marked = NodeVolumes.pvc(restoring, 0).orElseThrow();
+
+        assertThat(PvcReconciler.difference(marked, marked)).isEmpty();
+        assertThat(PvcReconciler.difference(NodeVolumes.pvc(restored, 0).orElseThrow(), marked))
+                .hasToString("{metadata={annotations={redisreplicaset.io/unfinished-restore=null}}}");
+    }
+
     private static PersistentVolumeClaim pvcWith(String persistence) {
         return NodeVolumes.pvc(SpecYaml.set("cache", "persistence: {enabled: true, " + persistence + "}"), 0)
                 .orElseThrow();
