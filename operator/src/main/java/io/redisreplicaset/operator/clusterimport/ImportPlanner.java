@@ -179,7 +179,7 @@ public final class ImportPlanner {
     private String slowestShard() {
         return view.followers().entrySet().stream()
                 .filter(shard -> shard.getValue().report().cutover() != SourceReport.Cutover.NONE)
-                .map(shard -> "shard " + shard.getKey() + ": "
+                .map(shard -> view.shardNames().apply(shard.getKey()) + ": "
                         + shard.getValue().report().note())
                 .findFirst()
                 .orElse("the shards are replicating the last writes");

@@ -34,13 +34,13 @@ record ImportProgress(SourceState state, String message) {
         }
         List<ImportProgress> all = new ArrayList<>();
         source.problem().ifPresent(all::add);
-        view.silent().forEach(index -> all.add(connecting("Shard " + index + " has no master")));
+        view.silent().forEach(index -> all.add(connecting(view.shardNames().apply(index) + " has no master")));
         if (view.survey().isEmpty() || !view.allFollowers(_ -> true)) {
             all.add(connecting("Reading the source's masters and slots"));
         }
         view.followers()
                 .forEach((index, shard) -> ofShard(
-                                view, "Shard " + index, shard, source.masters().get(index))
+                                view, view.shardNames().apply(index), shard, source.masters().get(index))
                         .ifPresent(all::add));
         return all.stream().min(Comparator.comparingInt(each -> MOST_URGENT_FIRST.indexOf(each.state)));
     }

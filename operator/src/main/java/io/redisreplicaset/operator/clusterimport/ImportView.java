@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 /// @param shards the shards whose masters have reported, by index
 /// @param silent the shards that should run and have not reported
 /// @param tokens returns the token that a shard reports once it is linked to that master
+/// @param shardNames gives the name of a shard's replica set, for messages
 public record ImportView(
         DesiredSource desired,
         ClusterSourceStatus stored,
@@ -26,7 +28,8 @@ public record ImportView(
         Map<Integer, ImportShard> shards,
         List<Integer> silent,
         Slots slots,
-        Function<ClusterSourceStatus.Master, String> tokens) {
+        Function<ClusterSourceStatus.Master, String> tokens,
+        IntFunction<String> shardNames) {
     private static final int DATA_NAME_CHARS = 8;
 
     /// How far the sharded set's first round has come.

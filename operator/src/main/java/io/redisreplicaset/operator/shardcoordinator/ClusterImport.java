@@ -86,7 +86,8 @@ final class ClusterImport implements AutoCloseable {
                 slots(set),
                 master -> spec != null && secrets.access(spec.at(master)) instanceof SourceAccess.Known known
                         ? known.token()
-                        : "")));
+                        : "",
+                set.view().names())));
     }
 
     private static Optional<ImportShard> observe(ShardedSetSnapshot set, RuntimeShard shard) {

@@ -80,13 +80,16 @@ public record RuntimeShard(
         return resource.getStatus().epoch() > 0 || masterEpoch() > 0;
     }
 
-    /// Whether a running shard is still applying a change of its spec.
+    /// Whether a running shard is still applying a change of its spec or image. A new shard also takes a moment to
+    /// confirm its first spec, which is no update.
     boolean isUpdating() {
         RedisReplicaSetStatus status = resource.getStatus();
+        long generation = resource.getMetadata().getGeneration();
+        boolean isApplyingSpec = generation != status.observedGeneration()
+                || (phase() == Phase.RUNNING && isReady() && !ShardRollout.isSettled(resource));
         return hasHadMaster()
-                && (!Objects.equals(resource.getMetadata().getGeneration(), status.observedGeneration())
+                && ((generation > 1 && isApplyingSpec)
                         || phase() == Phase.UPDATING
-                        || (phase() == Phase.RUNNING && isReady() && !ShardRollout.isSettled(resource))
                         || status.updatedReplicas() < status.replicas());
     }
 

@@ -131,7 +131,9 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
     private static Optional<ShardedPhase> updating(ShardedSetSnapshot set) {
         int all = set.shards().size();
         String count = (all - set.updating().size()) + " of " + all + " shards are up to date";
-        return set.updating().isEmpty() ? Optional.empty() : found(Phase.UPDATING, count + unsettledShard(set));
+        // A restore ends with an update, which removes `spec.bootstrap` from the shards.
+        Phase phase = previous(set) == Phase.CREATING ? Phase.CREATING : Phase.UPDATING;
+        return set.updating().isEmpty() ? Optional.empty() : found(phase, count + unsettledShard(set));
     }
 
     private static String waitingFor(ShardedSetSnapshot set, ShardingStep step) {
@@ -145,8 +147,13 @@ record ShardedPhase(Phase phase, String reason, boolean needsUser) {
                 .orElse("");
     }
 
-    /// Keeps the previous phase until all data nodes have the map, so that clients can rely on it after `Running`.
+    /// Keeps the previous phase until all data nodes have their settings and the map, so that clients can rely on
+    /// both after `Running`.
     private static ShardedPhase steady(ShardedSetSnapshot set, boolean isMapCurrent) {
+        String unsettled = previous(set) == Phase.RUNNING ? "" : unsettledShard(set);
+        if (!unsettled.isEmpty()) {
+            return new ShardedPhase(previous(set), "waiting for the shards to apply their settings" + unsettled);
+        }
         int count = set.shards().size();
         String subject = count == 1 ? "1 shard serves" : count + " shards serve";
         return isMapCurrent || previous(set) == Phase.RUNNING

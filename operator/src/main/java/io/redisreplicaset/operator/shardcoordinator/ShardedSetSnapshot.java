@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisShardedSet;
 import io.redisreplicaset.operator.backup.ShardedRestore;
 import io.redisreplicaset.operator.desired.ShardRollout;
+import io.redisreplicaset.operator.desired.ShardSets;
 import io.redisreplicaset.operator.sharding.ObservedShard;
 import io.redisreplicaset.operator.sharding.ShardReport;
 import io.redisreplicaset.operator.sharding.ShardingIntent;
@@ -57,7 +58,8 @@ final class ShardedSetSnapshot {
         }
         ShardingIntent intent =
                 ShardingIntent.even(isAdopting ? 1 : resource.getSpec().shards(), migrations());
-        view = new ShardingView(ClusterImport.withSourceLayout(adjust.apply(intent), resource), state, observed, now);
+        ShardingIntent adjusted = ClusterImport.withSourceLayout(adjust.apply(intent), resource);
+        view = new ShardingView(adjusted, state, observed, index -> ShardSets.name(resource, index), now);
         SlotLayout known = view.layout();
         // The replicas of an adopted set enter cluster mode first, and need a map before any round can run.
         layout = isAdopting && !known.isAssigned() ? intent.initialLayout() : known;

@@ -22,7 +22,7 @@ final class MigrationHistory {
     private final Map<Pair, Backoff> backoffs = new HashMap<>();
 
     /// Returns the Events for what has changed since the shard's previous report.
-    List<ShardingAction.Emit> observe(ShardReport report, Instant now) {
+    List<ShardingAction.Emit> observe(ShardReport report, ShardingView view) {
         int shard = report.record().shard();
         // An unsettled report may show a handover that is never committed.
         ShardReport before = report.isSettled() ? previous.put(shard, report) : null;
@@ -34,7 +34,7 @@ final class MigrationHistory {
         }
         List<ShardingAction.Emit> events = new ArrayList<>();
         if (before.epoch() != report.epoch()) {
-            before.running().ifPresent(migration -> events.add(interrupted(migration, report.record(), now)));
+            before.running().ifPresent(migration -> events.add(interrupted(migration, report.record(), view)));
         }
         report.outgoing().ifPresent(outgoing -> {
             SlotMigration migration = outgoing.migration();
@@ -43,38 +43,39 @@ final class MigrationHistory {
                     .isEmpty();
             if (isNew) {
                 events.add(new ShardingAction.Emit(
-                        ShardingAction.Event.MIGRATION_STARTED, "Migrating " + migration.inWords()));
+                        ShardingAction.Event.MIGRATION_STARTED, "Migrating " + view.describe(migration)));
             }
             if (!outgoing.isRunning() && (isNew || before.running().isPresent())) {
                 events.add(outgoing.failure()
-                        .map(failure -> failed(migration, failure, now))
-                        .orElseGet(() -> completed(migration)));
+                        .map(failure -> failed(migration, failure, view))
+                        .orElseGet(() -> completed(migration, view)));
             }
         });
         return events;
     }
 
-    private ShardingAction.Emit interrupted(SlotMigration migration, ShardRecord source, Instant now) {
+    private ShardingAction.Emit interrupted(SlotMigration migration, ShardRecord source, ShardingView view) {
         boolean wasGiven = source.layout().entries().stream()
                 .anyMatch(entry -> entry.claim().migration().equals(migration.id()));
         return wasGiven
-                ? completed(migration)
-                : failed(migration, new ShardReport.Failure("the source has a new master", 0, 0), now);
+                ? completed(migration, view)
+                : failed(migration, new ShardReport.Failure("the source has a new master", 0, 0), view);
     }
 
-    private ShardingAction.Emit completed(SlotMigration migration) {
+    private ShardingAction.Emit completed(SlotMigration migration, ShardingView view) {
         backoffs.remove(new Pair(migration.source(), migration.target()));
-        return new ShardingAction.Emit(ShardingAction.Event.MIGRATION_COMPLETED, "Migrated " + migration.inWords());
+        return new ShardingAction.Emit(
+                ShardingAction.Event.MIGRATION_COMPLETED, "Migrated " + view.describe(migration));
     }
 
-    private ShardingAction.Emit failed(SlotMigration migration, ShardReport.Failure failure, Instant now) {
+    private ShardingAction.Emit failed(SlotMigration migration, ShardReport.Failure failure, ShardingView view) {
         Pair pair = new Pair(migration.source(), migration.target());
         Backoff last = backoffs.get(pair);
         Duration delay = last == null ? MIN_BACKOFF : Collections.min(List.of(last.delay.multipliedBy(2), MAX_BACKOFF));
-        String what = "migration of " + migration.inWords() + " failed: " + failure.inWords();
+        String what = "migration of " + view.describe(migration) + " failed: " + failure.inWords();
         boolean needsUser = failure.isForSize() || delay.equals(MAX_BACKOFF);
         ShardingStep.Activity activity = needsUser ? ShardingStep.Activity.BLOCKED : ShardingStep.Activity.WAITING;
-        backoffs.put(pair, new Backoff(delay, now, ShardingStep.idle(activity, "the " + what)));
+        backoffs.put(pair, new Backoff(delay, view.now(), ShardingStep.idle(activity, "the " + what)));
         return new ShardingAction.Emit(
                 failure.isForSize() ? ShardingAction.Event.MIGRATION_REFUSED : ShardingAction.Event.MIGRATION_FAILED,
                 "The " + what);

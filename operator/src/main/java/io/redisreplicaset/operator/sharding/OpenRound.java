@@ -40,7 +40,7 @@ final class OpenRound {
         long term = reported > state.term() ? reported + LOST_TERMS : state.term() + 1;
         Optional<ShardingState.Round> round = Optional.of(new ShardingState.Round(participants, false, Set.of()));
         List<ShardingAction.Emit> events = joining.stream()
-                .map(shard -> new ShardingAction.Emit(ShardingAction.Event.SHARD_ADDED, "Shard " + shard + " joins"))
+                .map(shard -> new ShardingAction.Emit(ShardingAction.Event.SHARD_ADDED, view.name(shard) + " joins"))
                 .toList();
         return ShardingStep.saving(
                 new ShardingState(term, members, view.layout(), state.retired(), round), events, REASON);
@@ -63,7 +63,7 @@ final class OpenRound {
                         .flatMap(participant -> command(participant).stream())
                         .toList(),
                 ShardingStep.Activity.ASSIGNING,
-                REASON + ": waiting for " + ShardSyntax.shards(shards));
+                REASON + ": waiting for " + view.namesOf(shards));
     }
 
     private boolean hasAnswered(ShardingState.Participant participant) {
@@ -123,7 +123,7 @@ final class OpenRound {
             if (!state.layout().isAssigned() && !slots.containsAll(report.populated())) {
                 return ShardingStep.idle(
                         ShardingStep.Activity.BLOCKED,
-                        "shard " + shard + " has keys outside its initial slots (" + slots + "), which would be"
+                        view.name(shard) + " has keys outside its initial slots (" + slots + "), which would be"
                                 + " deleted; create the sharded set with the layout that the data came from");
             }
             if (slots.isEmpty() && !view.intent().wants(shard)) {
@@ -144,14 +144,14 @@ final class OpenRound {
         for (ShardingState.Participant participant : round.participants()) {
             if (round.leaving().contains(participant.shard())) {
                 next = next.retiring(participant.shard(), participant.uid());
-                events.add(removal(participant.shard()));
+                events.add(removal(view.name(participant.shard())));
             }
         }
         return ShardingStep.saving(next, events, REASON);
     }
 
-    static ShardingAction.Emit removal(int shard) {
+    static ShardingAction.Emit removal(String shard) {
         return new ShardingAction.Emit(
-                ShardingAction.Event.SHARD_REMOVED, "Shard " + shard + " owns no slot and is being deleted");
+                ShardingAction.Event.SHARD_REMOVED, shard + " owns no slot and is being deleted");
     }
 }

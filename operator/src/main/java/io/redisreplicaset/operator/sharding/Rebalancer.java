@@ -42,8 +42,8 @@ record Rebalancer(ShardingView view, MigrationHistory history) {
         }
         if (!busy.isEmpty()) {
             String reason = all.isEmpty()
-                    ? "finishing a migration in " + ShardSyntax.shards(busy)
-                    : all.stream().map(SlotMigration::inWords).collect(Collectors.joining(", ", "migrating ", ""));
+                    ? "finishing a migration in " + view.namesOf(busy)
+                    : all.stream().map(view::describe).collect(Collectors.joining(", ", "migrating ", ""));
             return Optional.of(new ShardingStep(orders, ShardingStep.Activity.MIGRATING, reason));
         }
         if (candidates.isEmpty()) {

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// Splits and joins the text forms of `docs/shard-protocol.md`.
 final class ShardSyntax {
@@ -33,11 +32,5 @@ final class ShardSyntax {
         StringJoiner text = new StringJoiner(",").setEmptyValue(NONE);
         items.forEach(item -> text.add(item.toString()));
         return text.toString();
-    }
-
-    /// Names shards in a message: "shard 1" or "shards 1, 2".
-    static String shards(Collection<Integer> indexes) {
-        return (indexes.size() == 1 ? "shard " : "shards ")
-                + indexes.stream().sorted().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

@@ -24,7 +24,7 @@ public final class ShardingMachine {
     public ShardingStep step(ShardingView view) {
         List<ShardingAction> routine = new ArrayList<>();
         view.reports().forEach(report -> {
-            routine.addAll(history.observe(report, view.now()));
+            routine.addAll(history.observe(report, view));
             report.running()
                     .filter(migration -> view.intent().migrations() == ShardingIntent.Migrations.CANCELLED
                             || !view.intent().wants(migration.target()))
@@ -47,7 +47,7 @@ public final class ShardingMachine {
         ShardingState state = view.state();
         List<Integer> silent = silent(view, view.possibleOwners());
         if (!silent.isEmpty()) {
-            return ShardingStep.waitingFor(silent);
+            return ShardingStep.waitingFor(view, silent);
         }
         boolean needsRound = view.isStateBehind()
                 || state.members().stream()
@@ -56,7 +56,7 @@ public final class ShardingMachine {
         if (needsRound) {
             // If the members have lost their records, only another shard's term can show that the status is outdated.
             List<Integer> witnesses = silent(view, view.shardsWithHistory());
-            return witnesses.isEmpty() ? OpenRound.begin(view, List.of()) : ShardingStep.waitingFor(witnesses);
+            return witnesses.isEmpty() ? OpenRound.begin(view, List.of()) : ShardingStep.waitingFor(view, witnesses);
         }
         for (int index : view.shards().keySet()) {
             Optional<ObservedShard> shard = view.shard(index);
@@ -65,8 +65,8 @@ public final class ShardingMachine {
                     && !state.members().contains(index)) {
                 return ShardingStep.saving(
                         state.retiring(index, shard.get().uid()),
-                        List.of(OpenRound.removal(index)),
-                        "removing shard " + index + ", which never joined");
+                        List.of(OpenRound.removal(view.name(index))),
+                        "removing " + view.name(index) + ", which never joined");
             }
         }
         SlotLayout layout = view.layout();
@@ -106,7 +106,7 @@ public final class ShardingMachine {
         }
         return missing.isEmpty()
                 ? ShardingStep.idle(ShardingStep.Activity.BALANCED, "")
-                : ShardingStep.waitingFor(silent(view, missing));
+                : ShardingStep.waitingFor(view, silent(view, missing));
     }
 
     /// Returns those of the `missing` shards that should join now.

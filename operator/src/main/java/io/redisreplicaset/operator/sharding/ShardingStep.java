@@ -31,8 +31,8 @@ public record ShardingStep(List<ShardingAction> actions, Activity activity, Stri
         return new ShardingStep(List.of(), activity, reason);
     }
 
-    static ShardingStep waitingFor(Collection<Integer> shards) {
-        return idle(Activity.WAITING, "waiting for a master and most voters of " + ShardSyntax.shards(shards));
+    static ShardingStep waitingFor(ShardingView view, Collection<Integer> shards) {
+        return idle(Activity.WAITING, "waiting for a master and most voters of " + view.namesOf(shards));
     }
 
     static ShardingStep saving(ShardingState next, List<ShardingAction.Emit> events, String reason) {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.sharding;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -8,14 +9,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The input of one decision. An outdated state or report can delay progress, but cannot lose a slot.
 ///
 /// @param shards every shard whose replica set exists, by index
+/// @param names gives the name of a shard's replica set, for messages
 public record ShardingView(
-        ShardingIntent intent, ShardingState state, Map<Integer, ObservedShard> shards, Instant now) {
+        ShardingIntent intent,
+        ShardingState state,
+        Map<Integer, ObservedShard> shards,
+        IntFunction<String> names,
+        Instant now) {
     public ShardingView {
         shards = Collections.unmodifiableMap(new TreeMap<>(shards));
     }
@@ -52,6 +60,20 @@ public record ShardingView(
         SlotLayout layout = layout();
         List<Integer> desired = IntStream.range(0, intent.shards()).boxed().toList();
         return layout.isAssigned() ? new Balance(layout, desired).slotsToMove() : 0;
+    }
+
+    String name(int index) {
+        return names.apply(index);
+    }
+
+    String namesOf(Collection<Integer> indexes) {
+        return indexes.stream().sorted().map(this::name).collect(Collectors.joining(", "));
+    }
+
+    String describe(SlotMigration migration) {
+        int count = migration.slots().size();
+        return count + (count == 1 ? " slot" : " slots") + " from " + name(migration.source()) + " to "
+                + name(migration.target());
     }
 
     /// The shard, unless it is missing or retired.

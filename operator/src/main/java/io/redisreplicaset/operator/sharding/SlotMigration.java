@@ -39,11 +39,6 @@ public record SlotMigration(Id id, int target, SlotClaim.Version version, SlotRa
         return id.source();
     }
 
-    public String inWords() {
-        int count = slots.size();
-        return count + (count == 1 ? " slot" : " slots") + " from shard " + source() + " to shard " + target;
-    }
-
     @Override
     public String toString() {
         return id + ":" + target + ":" + version + ":" + slots;

@@ -80,7 +80,8 @@ final class ImportPlannerTest {
                 shards,
                 Stream.of(0, 1).filter(index -> !shards.containsKey(index)).toList(),
                 slots,
-                Master::host));
+                Master::host,
+                index -> "orders-s" + index));
         stored = plan.status();
         return plan;
     }
@@ -191,13 +192,13 @@ final class ImportPlannerTest {
     @Test
     void the_source_stays_open_while_any_shard_could_not_finish() {
         shards.put(1, shard("b", Link.SYNC, 0, Cutover.NONE));
-        assertNoCutoverBegins(SourceState.COPYING, "Shard 1");
+        assertNoCutoverBegins(SourceState.COPYING, "orders-s1");
         shards.put(1, shard("b", Link.UP, 5, Cutover.NONE));
         assertNoCutoverBegins(SourceState.CUTTING_OVER, "catch up");
         shards.put(1, new ImportShard(following("b").report(), false, SlotRanges.parse("5")));
         assertNoCutoverBegins(SourceState.FAILING, "keys in slots that it does not own");
         shards.remove(1);
-        assertNoCutoverBegins(SourceState.CONNECTING, "Shard 1 has no master");
+        assertNoCutoverBegins(SourceState.CONNECTING, "orders-s1 has no master");
     }
 
     @Test
@@ -233,7 +234,7 @@ final class ImportPlannerTest {
         shards.put(0, cutOver(true));
         request("safe");
         after(Kind.REREAD);
-        assertNoCutoverBegins(SourceState.DIVERGED, "Shard 0 stopped following");
+        assertNoCutoverBegins(SourceState.DIVERGED, "orders-s0 stopped following");
     }
 
     @Test

@@ -63,6 +63,14 @@ final class FakeShard extends FakeRuntime {
                 .build());
     }
 
+    /// Reports whether all data nodes have confirmed their settings.
+    void reportConfigApplied(boolean isApplied) {
+        ConditionStatus holds = ConditionStatus.of(isApplied);
+        resource.setStatus(resource.getStatus().toBuilder()
+                .condition(new SetCondition(ConditionType.CONFIG_APPLIED, holds, "Pending", "", Instant.EPOCH, 1L))
+                .build());
+    }
+
     /// Reports a rejected setting, with which a replica set keeps running.
     void rejectConfig(String message) {
         report(Phase.RUNNING);

@@ -39,6 +39,7 @@ final class FakeShardedSet implements ShardedSetRuntime {
     final FaultlessShards masters = new FaultlessShards();
     final Map<Integer, FakeShard> shards = new TreeMap<>();
     final List<Reason> events = new ArrayList<>();
+    final List<String> messages = new ArrayList<>();
     final List<Integer> updated = new ArrayList<>();
     RedisShardedSetStatus status = RedisShardedSetStatus.EMPTY;
     boolean refusesCreation;
@@ -215,5 +216,6 @@ final class FakeShardedSet implements ShardedSetRuntime {
     @Override
     public void emit(Action.Emit event) {
         events.add(event.reason());
+        messages.add(event.message());
     }
 }

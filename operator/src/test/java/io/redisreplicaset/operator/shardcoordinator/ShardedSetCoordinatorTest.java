@@ -340,6 +340,34 @@ final class ShardedSetCoordinatorTest {
         assertBalanced(set, 2);
     }
 
+    @Test
+    void a_new_shard_that_has_yet_to_confirm_its_settings_is_not_an_update() {
+        FakeShardedSet set = new FakeShardedSet();
+        for (int shards : List.of(1, 2)) {
+            set.apply("shards: " + shards);
+            set.shard(shards - 1).reportConfigApplied(false);
+            set.run(A_WHILE);
+
+            assertThat(set.status.phase()).isEqualTo(shards == 1 ? Phase.CREATING : Phase.SCALING);
+
+            set.shard(shards - 1).reportConfigApplied(true);
+            set.runUntil(Phase.RUNNING);
+        }
+    }
+
+    @Test
+    void events_call_a_shard_by_the_name_of_its_replica_set() {
+        FakeShardedSet set = FakeShardedSet.running(1);
+        for (int shards : List.of(2, 1)) {
+            set.apply("shards: " + shards);
+            set.runUntil(Phase.RUNNING);
+        }
+
+        assertThat(set.messages)
+                .contains("catalog-s1 joins", "Migrated 8192 slots from catalog-s1 to catalog-s0")
+                .noneMatch(message -> message.matches(".*[Ss]hards? \\d.*"));
+    }
+
     private static void assertBalanced(FakeShardedSet set, int shards) {
         assertThat(set.status.shards()).hasSize(shards).allMatch(shard -> shard.slotCount() == 16_384 / shards);
         assertThat(set.status.migrations()).isEmpty();

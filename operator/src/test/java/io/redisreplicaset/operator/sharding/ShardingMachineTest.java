@@ -48,7 +48,7 @@ final class ShardingMachineTest {
         Map<Integer, ObservedShard> shards = new TreeMap<>();
         reports.forEach((shard, fields) ->
                 shards.put(shard, new ObservedShard("uid" + shard, !fields.isEmpty(), ShardReport.parse(fields))));
-        return new ShardingView(intent, state, shards, now);
+        return new ShardingView(intent, state, shards, index -> "orders-s" + index, now);
     }
 
     private ShardingStep step() {
@@ -84,7 +84,7 @@ final class ShardingMachineTest {
         running(2, 2, 4);
         started(2);
         report(3).clear();
-        assertThat(step().reason()).endsWith("shard 3");
+        assertThat(step().reason()).endsWith("orders-s3");
 
         now = now.plus(ShardingMachine.MAX_JOIN_WAIT);
 
@@ -152,7 +152,7 @@ final class ShardingMachineTest {
         record(0, "1 0 1 -");
         record(1, "1 0 1 -");
         report(1).put("populated", "100");
-        assertThat(step().reason()).startsWith("shard 1 has keys outside its initial slots");
+        assertThat(step().reason()).startsWith("orders-s1 has keys outside its initial slots");
 
         SlotLayout restored = SlotLayout.of(List.of(SlotRanges.of(0, 99), SlotRanges.of(100, 16_383)));
         intent = new ShardingIntent(2, restored, Migrations.SUSPENDED);
@@ -167,7 +167,7 @@ final class ShardingMachineTest {
         state = ShardingState.EMPTY;
 
         assertThat(view().shardsToRun()).containsExactly(0, 1, 2);
-        assertThat(step().reason()).endsWith("shard 2");
+        assertThat(step().reason()).endsWith("orders-s2");
     }
 
     @Test

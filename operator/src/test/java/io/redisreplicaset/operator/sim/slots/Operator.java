@@ -58,7 +58,7 @@ final class Operator {
 
     ShardingStep step() {
         Instant now = Instant.EPOCH.plusNanos(world.nowNanos * CLOCK_SPEED);
-        ShardingView view = new ShardingView(intent, status.state(), shards, now);
+        ShardingView view = new ShardingView(intent, status.state(), shards, index -> "shard " + index, now);
         view.shardsToRun().forEach(world::create);
         ShardingStep step = machine.step(view);
         for (ShardingAction action : world.bug.actions(view, step.actions())) {
