@@ -366,10 +366,7 @@ public final class Engine {
         client.interacted(dispatcher.nowMillis());
     }
 
-    /// Prefetches the keys of upcoming pipelined requests: see [PipelinePrefetcher#prefetch].
-    public int prefetch(Client client, byte[] buffer, int from, int to) {
-        return prefetch.prefetch(client, buffer, from, to);
-    }
+
 
 public PipelinePrefetcher prefetcher() { return prefetch; }
 

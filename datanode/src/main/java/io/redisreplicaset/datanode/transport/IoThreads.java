@@ -12,8 +12,8 @@ import java.util.Objects;
 /// Implements `io-threads`: extra threads that read and write client sockets. Those system calls are the main cost of
 /// small requests.
 ///
-/// Requests are still parsed on the main thread. The parser does not copy its input, and its size limits depend on
-/// earlier requests such as AUTH.
+/// The main thread parses requests and encodes replies. Both take little more than one pass over the bytes, which
+/// costs no more than fetching the result from another core.
 public final class IoThreads {
     private static final long FLUSH_MILLIS = 1000;
 

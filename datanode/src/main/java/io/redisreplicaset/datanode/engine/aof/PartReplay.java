@@ -162,7 +162,7 @@ final class PartReplay {
     private void runBlock(byte[] block) throws AofFormatException, Failure {
         reader.feed(block);
         engine.beginUpstreamBurst();
-        PrefetchHook prefetchHook = (buffer, from, to) -> engine.prefetch(client, buffer, from, to);
+        PrefetchHook prefetchHook = (buffer, from, to) -> engine.prefetcher().prefetch(client, buffer, from, to);
         for (Request request = reader.next(); request != null; request = reader.next()) {
             reader.prefetch(prefetchHook);
             discarded.clear();

@@ -114,7 +114,7 @@ final class UpstreamStream implements StreamReader.Applier {
 
     @Override
     public int prefetchRequests(byte[] buffer, int from, int to) {
-        return engine.prefetch(client, buffer, from, to);
+        return engine.prefetcher().prefetch(client, buffer, from, to);
     }
 
     /// The error that requires closing the link; null if there is none.

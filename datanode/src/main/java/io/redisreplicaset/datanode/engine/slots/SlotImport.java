@@ -207,7 +207,7 @@ final class SlotImport implements WriteObserver {
         @Override
         public int prefetchRequests(byte[] buffer, int from, int to) {
             // A batch of strings prefetches its own keys, and is usually followed by another.
-            return wasStringBatch ? from : engine.prefetch(client, buffer, from, to);
+            return wasStringBatch ? from : engine.prefetcher().prefetch(client, buffer, from, to);
         }
 
         @Override

@@ -63,7 +63,9 @@ private boolean parseAndRun(Client client, byte[] buffer, int to) {
 parser.limits(engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
 if (!parser.parse(buffer, at, to)) { return false; }
 at += parser.consumed();
-return execute(client, parser.request());
+boolean goesOn = execute(client, parser.request());
+parser.releaseRequest();
+return goesOn;
 }
 
 /// Returns whether the client's next request may run.

@@ -20,7 +20,7 @@ final class PipelinePrefetcherTest {
     private final RespWriter requests = new RespWriter();
 
     private int prefetchFrom(int from) {
-        return node.engine.prefetch(client.client(), requests.buffer(), from, requests.length());
+        return node.engine.prefetcher().prefetch(client.client(), requests.buffer(), from, requests.length());
     }
 
     @Test
