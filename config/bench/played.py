@@ -5,15 +5,19 @@ noticed by the peers when it happens.
 """
 import asyncio
 import hmac
+import random
 import secrets
 import time
 
 PORT = 6379
 OK = b"+OK\r\n"
 NO_MARKER = {"historyEpoch": 0, "rootEpoch": 0, "voters": [], "writeQuorum": 0}
+COUNTER = object()  # stands for an age or a size, which differs in every status of a real node
 
 
 def wire(value):
+    if value is COUNTER:
+        return b":#\r\n"
     if isinstance(value, list):
         return b"*%d\r\n" % len(value) + b"".join(map(wire, value))
     if isinstance(value, int):
@@ -62,7 +66,7 @@ class PlayedNode:
 
     def status(self):
         link = "none" if self.role != "replica" else "up" if self.is_linked() else "down"
-        peers = [[peer.name, f"{peer.address}:{PORT}", peer.node_id, peer.is_alive, 1, peer.promised, peer.role, peer.epoch]
+        peers = [[peer.name, f"{peer.address}:{PORT}", peer.node_id, peer.is_alive, COUNTER, peer.promised, peer.role, peer.epoch]
                  for peer in map(self.set.nodes.get, self.peers)]
         fields = {"setId": self.set.set_id, "nodeId": self.node_id, "name": self.name, "runId": self.run_id,
                   "role": self.role, "promisedEpoch": self.promised, "promisedTo": self.promised_to, "epoch": self.epoch,
@@ -73,13 +77,17 @@ class PlayedNode:
                   "linkDownMs": 1 if link == "down" else -1, "synced": link == "up", "upstreamError": "",
                   "writesOpen": self.writes_open(), "paused": False, "shuttingDown": False, "priority": 100,
                   "durability": "async", "canPromise": True, "diskError": "", "awaitsDisk": False, "savedPercent": 100,
-                  "busyMs": 0,
+                  "busyMs": 0, "usedMemory": COUNTER, "maxMemory": 0, "configuredMaxMemory": 0, "memoryLimit": 0,
+                  "memoryFull": False, "diskBytes": 0, "diskUsedPercent": 0, "runtimeSettings": [], "runtimeUsers": [],
                   "tlsCertificate": "", "tlsAuthorities": [], "replicas": [], "peers": peers}
         return [word for field in fields.items() for word in field]
 
+    def report(self):
+        return self.said.replace(b":#", b":%d" % random.randrange(200))
+
     def push(self, event):
         for watcher in self.watchers:
-            watcher.write(b"*3\r\n" + wire("replicaset") + wire(event) + self.said)
+            watcher.write(b"*3\r\n" + wire("replicaset") + wire(event) + self.report())
 
     def die(self):
         self.is_alive = False
@@ -98,7 +106,7 @@ class PlayedNode:
         else:
             return f"-ERR {verb} is not played\r\n".encode()
         self.set.settle()
-        return OK if verb == "PEERS" else self.said
+        return OK if verb == "PEERS" else self.report()
 
     def take(self, verb, epoch, words):
         if verb == "FENCE":
@@ -144,7 +152,7 @@ class Caller(asyncio.Protocol):
         if command == "AUTH":
             return self.prove(words[1]) if words[0] == "HELLO-1" else OK
         if verb == "STATUS":
-            return self.node.said
+            return self.node.report()
         if verb == "WATCH":
             self.node.watchers.add(self.transport)
             return OK
@@ -160,8 +168,10 @@ class Caller(asyncio.Protocol):
 
 async def say_alive(nodes):
     """Each node once a second, and not all in the same instant."""
+    due = time.monotonic()
     while True:
         for part in range(20):
             for node in list(nodes.values())[part::20]:
                 node.push("alive")
-            await asyncio.sleep(0.05)
+            due = max(due + 0.05, time.monotonic())
+            await asyncio.sleep(due - time.monotonic())
