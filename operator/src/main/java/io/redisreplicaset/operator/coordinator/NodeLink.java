@@ -1,8 +1,8 @@
 package io.redisreplicaset.operator.coordinator;
 
-import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.KeepAliveTemplate;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.model.Activity;
@@ -33,16 +33,18 @@ final class NodeLink implements AutoCloseable {
     private final Runnable wakeup;
     private final NodeWatch watch;
     private final PollSchedule schedule;
+    private final LatestStatus status;
 
     private final ReentrantLock commandLock = new ReentrantLock();
     private final UnreportedScripts scripts = new UnreportedScripts();
     private FullMemoryHold fullMemory = FullMemoryHold.NONE;
     private volatile @Nullable NodeConnection connection;
-    private volatile Observation<NodeStatus> status;
     private volatile Optional<RejectedCommand> refusal = Optional.empty();
-    private volatile Optional<MasterSign> masterSign = Optional.empty();
     private volatile boolean wasPolled;
     private volatile boolean isClosed;
+
+    /// Matches the pushes that repeat the cached status. Null unless the node is healthy and has not changed lately.
+    private volatile @Nullable KeepAliveTemplate template;
 
     /// @param poll how often to poll the node's status while it is changing or unhealthy
     /// @param wakeup called when the node's status has changed in a way that needs a reconcile
@@ -65,7 +67,7 @@ final class NodeLink implements AutoCloseable {
         this.timeout = timeout;
         this.clock = clock;
         this.wakeup = wakeup;
-        this.status = new Observation.Unknown<>("it has not been polled yet", clock.instant());
+        this.status = new LatestStatus(new Observation.Unknown<>("it has not been polled yet", clock.instant()));
         this.watch = new NodeWatch(this, clock, wakeup);
         this.schedule = new PollSchedule(poll, clock.instant());
     }
@@ -83,7 +85,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     Observation<NodeStatus> status() {
-        return status;
+        return status.get();
     }
 
     Optional<RejectedCommand> refusal() {
@@ -92,7 +94,7 @@ final class NodeLink implements AutoCloseable {
 
     /// Returns the time and the epoch (election term) of the last reply in which this node reported being master.
     Optional<MasterSign> masterSign() {
-        return masterSign;
+        return status.masterSign();
     }
 
     /// Whether the first status request has completed, successfully or not.
@@ -104,7 +106,12 @@ final class NodeLink implements AutoCloseable {
         return isClosed;
     }
 
-    NodeConnection open() throws IOException {
+    NodeConnection openWatch() throws IOException {
+        return NodeConnection.openForPushes(
+                address.host(), address.port(), runtime.tls(name), runtime.passwords(), timeout);
+    }
+
+    private NodeConnection open() throws IOException {
         return NodeConnection.open(address.host(), address.port(), runtime.tls(name), runtime.passwords(), timeout);
     }
 
@@ -115,7 +122,7 @@ final class NodeLink implements AutoCloseable {
         commandLock.lock();
         try {
             send(NodeCommand.STATUS);
-            return schedule.nextPoll(status);
+            return schedule.nextPoll(status());
         } finally {
             commandLock.unlock();
         }
@@ -129,12 +136,45 @@ final class NodeLink implements AutoCloseable {
         Instant arrived = clock.instant();
         commandLock.lock();
         try {
-            if (schedule.awaitsPush(status, arrived)) {
+            if (schedule.isPollNear(arrived)) {
+                send(NodeCommand.STATUS);
+            } else if (schedule.awaitsPush(status(), arrived)) {
                 readPush(reply, arrived)
-                        .filter(pushed -> schedule.confirms(status, pushed))
-                        .ifPresentOrElse(this::storeStatus, () -> send(NodeCommand.STATUS));
+                        .filter(pushed -> schedule.confirms(status(), pushed))
+                        .ifPresentOrElse(pushed -> storePush(pushed, reply), () -> send(NodeCommand.STATUS));
             }
-            return schedule.nextPoll(status);
+            return schedule.nextPoll(status());
+        } finally {
+            commandLock.unlock();
+        }
+    }
+
+    private void storePush(Observation<NodeStatus> pushed, RespReply reply) {
+        status.replace(pushed);
+        // The end of a memory hold depends on the time and on `usedMemory`, so it needs every push parsed.
+        template = fullMemory.lastFull().isFull() ? null : new KeepAliveTemplate(reply, schedule.maxHeardMillis());
+    }
+
+    /// Whether [#onRepeat] is likely to accept the next push.
+    boolean expectsRepeats() {
+        return template != null;
+    }
+
+    /// A shortcut for [#onKeepAlive] that neither parses nor blocks: stores a push that repeats the cached status.
+    ///
+    /// @return false if the push needs the full handling
+    boolean onRepeat(byte[] input, int from, int to, Instant arrived) {
+        if (!commandLock.tryLock()) {
+            return false;
+        }
+        try {
+            KeepAliveTemplate expected = template;
+            if (expected == null || !schedule.acceptsRepeat(status.at(), arrived)) {
+                return false;
+            }
+            Optional<long[]> match = expected.match(input, from, to);
+            match.ifPresent(counters -> status.repeat(() -> NodeStatusReader.reread(expected.status(counters)), arrived));
+            return match.isPresent();
         } finally {
             commandLock.unlock();
         }
@@ -245,20 +285,15 @@ final class NodeLink implements AutoCloseable {
     }
 
     private void updateStatus(Observation<NodeStatus> fact) {
-        Observation<NodeStatus> before = status;
-        storeStatus(fact);
+        Observation<NodeStatus> before = status.replace(fact);
+        wasPolled = true;
         if (StatusDiff.differ(before, fact)) {
             schedule.changed(clock.instant());
             wakeup.run();
         }
-    }
-
-    private void storeStatus(Observation<NodeStatus> fact) {
-        fact.known()
-                .filter(known -> known.role() == NodeRole.MASTER)
-                .ifPresent(master -> masterSign = Optional.of(new MasterSign(master.epoch(), fact.at())));
-        status = fact;
-        wasPolled = true;
+        if (!schedule.isQuiet(fact)) {
+            template = null;
+        }
     }
 
     private void disconnect() {

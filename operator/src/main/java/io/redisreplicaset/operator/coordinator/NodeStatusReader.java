@@ -60,6 +60,15 @@ final class NodeStatusReader {
         }
     }
 
+    /// Parses a reply that differs only in its numbers from one that [#read] has accepted.
+    static NodeStatus reread(RespReply reply) {
+        try {
+            return status(StatusMap.of(reply));
+        } catch (StatusMap.MissingField missing) {
+            throw new IllegalStateException("a repeated status cannot be parsed", missing);
+        }
+    }
+
     private static NodeStatus status(StatusMap map) throws StatusMap.MissingField {
         return new NodeStatus(
                 map.text("nodeId"),

@@ -35,6 +35,8 @@ final class NodeWatch implements AutoCloseable {
     private final Runnable wakeup;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable NodeConnection connection;
+    private volatile Instant lastPush = Instant.MIN;
+    private Instant nextPoll = Instant.MIN;
 
     NodeWatch(NodeLink link, InstantSource clock, Runnable wakeup) {
         this.link = link;
@@ -50,36 +52,52 @@ final class NodeWatch implements AutoCloseable {
     private void watch() {
         Duration retry = FIRST_RETRY;
         while (!isClosed()) {
-            try (NodeConnection open = link.open()) {
-                connection = open;
-                begin(open);
+            try {
+                NodeConnection open = connection;
+                if (open == null) {
+                    open = connect();
+                }
                 retry = FIRST_RETRY;
                 listen(open);
+                // Continue on a new thread. A parked virtual thread keeps the stack memory of its earlier calls, here
+                // 14 KB for each of thousands of nodes.
+                start(Thread.currentThread().getName());
+                return;
             } catch (IOException gone) {
                 // Ignore the broken connection. The status poll below finds out whether the node is down.
             } catch (RuntimeException fault) {
                 // Keep the thread alive, or a healthy node's status would stay unknown forever.
                 LOG.error("{} failed; reconnecting", Thread.currentThread().getName(), fault);
             }
+            disconnect();
             link.pollStatus();
             backOff(retry);
             retry = retry.multipliedBy(2).compareTo(LONGEST_RETRY) < 0 ? retry.multipliedBy(2) : LONGEST_RETRY;
         }
+        disconnect();
     }
 
-    private static void begin(NodeConnection open) throws IOException {
+    private NodeConnection connect() throws IOException {
+        NodeConnection open = link.openWatch();
+        connection = open;
         RespReply answer = open.call(Deadlines.COMMAND, WATCH);
         if (answer instanceof RespReply.Failure(String error)) {
             throw new IOException("the node cannot be watched: " + error);
         }
+        nextPoll = link.pollStatus();
+        lastPush = clock.instant();
+        return open;
     }
 
+    /// Handles pushes and polls until the watch is closed, or a long wait for news is about to begin.
     private void listen(NodeConnection open) throws IOException {
-        Instant nextPoll = link.pollStatus();
-        Instant lastPush = clock.instant();
         while (!isClosed()) {
-            Duration silence = Duration.between(clock.instant(), nextPoll);
-            Optional<RespReply> push = open.poll(silence.isPositive() ? silence : Duration.ZERO, Deadlines.COMMAND);
+            if (link.expectsRepeats()) {
+                open.skipPushes(this::consumeRepeat, timeUntil(nextPoll), PollSchedule.PUSH_OVERDUE);
+                // Either another kind of push is waiting, or the next one is overdue.
+                nextPoll = clock.instant();
+            }
+            Optional<RespReply> push = open.poll(timeUntil(nextPoll), Deadlines.COMMAND);
             if (push.isPresent()) {
                 lastPush = clock.instant();
             } else if (clock.instant().isAfter(lastPush.plus(MAX_SILENCE))) {
@@ -96,7 +114,21 @@ final class NodeWatch implements AutoCloseable {
             if (isChange) {
                 wakeup.run();
             }
+            if (link.expectsRepeats()) {
+                return;
+            }
         }
+    }
+
+    private Duration timeUntil(Instant deadline) {
+        Duration left = Duration.between(clock.instant(), deadline);
+        return left.isPositive() ? left : Duration.ZERO;
+    }
+
+    private boolean consumeRepeat(byte[] input, int from, int to) {
+        Instant arrived = clock.instant();
+        lastPush = arrived;
+        return link.onRepeat(input, from, to, arrived);
     }
 
     private static Optional<RespReply> statusOfKeepAlive(RespReply push) {
@@ -120,9 +152,18 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
+    private void disconnect() {
+        closeConnection();
+        connection = null;
+    }
+
     @Override
     public void close() {
         closed.countDown();
+        closeConnection();
+    }
+
+    private void closeConnection() {
         NodeConnection open = connection;
         if (open != null) {
             open.close();

@@ -65,11 +65,35 @@ final class PollSchedule {
 
     /// Whether a push that has just arrived is worth reading.
     boolean awaitsPush(Observation<NodeStatus> cached, Instant now) {
-        return isQuiet(cached) && now.isAfter(lastPoll.plus(PUSH_AFTER_POLL));
+        return isQuiet(cached) && isNewerThanPoll(now);
+    }
+
+    /// Whether the poll that is due every [#MAX_INTERVAL] might come before the next push. Sending it now saves a
+    /// wake-up.
+    boolean isPollNear(Instant now) {
+        return now.plus(PUSH_OVERDUE).isAfter(lastPoll.plus(MAX_INTERVAL));
+    }
+
+    /// Whether a push that repeats the status of a quiet node may replace the status from `cachedAt`.
+    boolean acceptsRepeat(Instant cachedAt, Instant now) {
+        return isNewerThanPoll(now) && isPunctual(cachedAt, now) && !isPollNear(now);
+    }
+
+    private boolean isNewerThanPoll(Instant arrived) {
+        return arrived.isAfter(lastPoll.plus(PUSH_AFTER_POLL));
+    }
+
+    private static boolean isPunctual(Instant cachedAt, Instant arrived) {
+        return arrived.isBefore(cachedAt.plus(PUSH_OVERDUE));
+    }
+
+    /// Returns how long ago a healthy node may have last heard from a peer.
+    long maxHeardMillis() {
+        return interval.toMillis();
     }
 
     /// Whether the node is healthy and has not changed lately, so that its pushes replace the polls.
-    private boolean isQuiet(Observation<NodeStatus> status) {
+    boolean isQuiet(Observation<NodeStatus> status) {
         return interval.compareTo(MIN_INTERVAL_FOR_PUSHES) >= 0
                 && status.since(lastChange.plus(QUIET_AFTER))
                         .filter(this::isHealthy)
@@ -79,9 +103,7 @@ final class PollSchedule {
     /// Whether a pushed status may replace the cached one. A late push may not, since it could have been waiting in a
     /// socket buffer.
     boolean confirms(Observation<NodeStatus> cached, Observation<NodeStatus> pushed) {
-        return isQuiet(pushed)
-                && pushed.at().isBefore(cached.at().plus(PUSH_OVERDUE))
-                && !StatusDiff.differ(cached, pushed);
+        return isQuiet(pushed) && isPunctual(cached.at(), pushed.at()) && !StatusDiff.differ(cached, pushed);
     }
 
     private boolean isHealthy(NodeStatus status) {
@@ -93,6 +115,6 @@ final class PollSchedule {
                 && !status.activity().isOccupied()
                 && !status.activity().isLagging()
                 && status.peers().stream()
-                        .allMatch(peer -> peer.connected() && peer.heardMillis() <= interval.toMillis());
+                        .allMatch(peer -> peer.connected() && peer.heardMillis() <= maxHeardMillis());
     }
 }

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -67,8 +68,28 @@ public final class NodeConnection implements AutoCloseable {
     public static NodeConnection open(
             String host, int port, Optional<SSLContext> tls, SetUser user, List<String> passwords, Duration timeout)
             throws IOException {
+        return connect(new Socket(), host, port, tls, user, passwords, timeout);
+    }
+
+    /// Connects and authenticates as the operator, for a caller that will spend its time in [#skipPushes].
+    public static NodeConnection openForPushes(
+            String host, int port, Optional<SSLContext> tls, List<String> passwords, Duration timeout)
+            throws IOException {
+        // A TLS socket can only be read by a blocking call, so it has no use for a channel.
+        Socket socket = tls.isPresent() ? new Socket() : SocketChannel.open().socket();
+        return connect(socket, host, port, tls, SetUser.OPERATOR, passwords, timeout);
+    }
+
+    private static NodeConnection connect(
+            Socket socket,
+            String host,
+            int port,
+            Optional<SSLContext> tls,
+            SetUser user,
+            List<String> passwords,
+            Duration timeout)
+            throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             InetSocketAddress address = new InetSocketAddress(host, port);
@@ -184,14 +205,35 @@ public final class NodeConnection implements AutoCloseable {
     /// @param firstByteTimeout the timeout for the first byte
     /// @param timeout the timeout for the rest
     public Optional<RespReply> poll(Duration firstByteTimeout, Duration timeout) throws IOException {
-        socket.setSoTimeout(millis(firstByteTimeout));
+        return awaitInput(firstByteTimeout) ? Optional.of(read(timeout, timeout)) : Optional.empty();
+    }
+
+    /// Passes pushes to the filter until it declines one, which [#poll] then returns, or until a timeout expires.
+    /// After [#close], it may block until that timeout.
+    ///
+    /// @param firstTimeout how long to wait for the first push
+    /// @param silence how long to wait for each later one
+    public void skipPushes(PushFilter filter, Duration firstTimeout, Duration silence) throws IOException {
+        SocketChannel channel = socket.getChannel();
+        if (channel != null && !reader.hasBufferedInput()) {
+            SharedSelector.get()
+                    .readWhile(channel, () -> reader.fillFrom(channel) && reader.skip(filter), firstTimeout, silence);
+            return;
+        }
+        Duration timeout = firstTimeout;
+        while (awaitInput(timeout) && reader.skip(filter)) {
+            timeout = silence;
+        }
+    }
+
+    private boolean awaitInput(Duration timeout) throws IOException {
+        socket.setSoTimeout(millis(timeout));
         try {
             reader.awaitReply();
+            return true;
         } catch (SocketTimeoutException silent) {
-            return Optional.empty();
+            return false;
         }
-
-        return Optional.of(read(timeout, timeout));
     }
 
     /// A streamed payload that is too large to buffer as a reply.

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,15 +21,19 @@ final class RespReader {
     static final int MAX_DEPTH = 8;
 
     /// Any number with this many digits fits a long.
-    private static final int SAFE_DIGITS = 18;
+    static final int SAFE_DIGITS = 18;
 
-    /// Just large enough for a status reply, because an operator holds two connections to each of thousands of nodes.
-    private static final int BUFFER_BYTES = 2048;
+    /// The buffer grows in small steps until a status reply fits, because an operator holds two connections to each
+    /// of thousands of nodes.
+    private static final int BUFFER_STEP_BYTES = 512;
+
+    private static final int MIN_BUFFER_BYTES = 2048;
+    private static final int MAX_BUFFER_BYTES = 16 * 1024;
 
     private final InputStream in;
 
     /// Replaces a `BufferedInputStream`, which takes a lock for every byte.
-    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private byte[] buffer = new byte[MIN_BUFFER_BYTES];
 
     private int position;
     private int limit;
@@ -51,6 +57,26 @@ final class RespReader {
         if (position == limit && !fill()) {
             throw new EOFException("the node closed the connection");
         }
+    }
+
+    boolean hasBufferedInput() {
+        return position < limit;
+    }
+
+    /// Offers the buffered input to the filter, and returns whether that has consumed it.
+    boolean skip(PushFilter filter) {
+        if (!filter.consume(buffer, position, limit)) {
+            return false;
+        }
+        position = limit;
+        return true;
+    }
+
+    /// Fills the empty buffer from the channel beneath the stream, and returns whether there was any input.
+    boolean fillFrom(ReadableByteChannel channel) throws IOException {
+        resetBuffer();
+        limit = Math.max(0, channel.read(ByteBuffer.wrap(buffer)));
+        return limit > 0;
     }
 
     /// Returns all input that has not been parsed. The reader must not be used afterwards.
@@ -204,8 +230,16 @@ final class RespReader {
     }
 
     private boolean fill() throws IOException {
+        resetBuffer();
         limit = Math.max(0, in.read(buffer));
-        position = 0;
         return limit > 0;
+    }
+
+    private void resetBuffer() {
+        if (limit == buffer.length && limit < MAX_BUFFER_BYTES) {
+            buffer = new byte[limit + BUFFER_STEP_BYTES];
+        }
+        position = 0;
+        limit = 0;
     }
 }

@@ -10,7 +10,10 @@ import io.redisreplicaset.operator.FreePorts;
 import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.node.KeepAliveTemplate;
 import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.PushFilter;
+import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.TestNodeClient;
 import io.redisreplicaset.operator.topology.model.Action;
 import io.redisreplicaset.operator.topology.model.Address;
@@ -21,7 +24,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
@@ -136,6 +141,26 @@ final class NodeLinkIT {
                 .until(() -> link.status().at().isAfter(first.plus(POLL)));
 
         assertThat(link.status().at()).isBeforeOrEqualTo(clock.instant());
+    }
+
+    @Test
+    @Order(5)
+    void the_keep_alives_of_a_real_master_match_their_template() throws IOException {
+        Duration timeout = ofSeconds(20);
+        try (NodeConnection watch = TestNodeClient.open(node.port(), RealNode.SET_PASSWORD)) {
+            watch.call(timeout, List.of("REPLICASET", "WATCH"));
+            AtomicBoolean hasMatched = new AtomicBoolean();
+            await().atMost(ofSeconds(60)).until(() -> {
+                var push = (RespReply.Sequence) watch.poll(timeout, timeout).orElseThrow();
+                var template = new KeepAliveTemplate(push.elements().getLast(), POLL.toMillis());
+                PushFilter peek = (input, from, to) -> {
+                    hasMatched.set(template.match(input, from, to).isPresent());
+                    return false;
+                };
+                watch.skipPushes(peek, timeout, timeout);
+                return hasMatched.get();
+            });
+        }
     }
 
     @Test
