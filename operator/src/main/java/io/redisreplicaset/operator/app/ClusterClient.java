@@ -1,7 +1,12 @@
 package io.redisreplicaset.operator.app;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.Config;
@@ -9,6 +14,8 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the Kubernetes client, from the in-cluster configuration or else the kubeconfig.
 final class ClusterClient {
@@ -53,6 +60,7 @@ final class ClusterClient {
         KubernetesSerialization serialization = new KubernetesSerialization(
                 JsonMapper.builder()
                         .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
+                        .addModule(new SimpleModule().addDeserializer(String.class, new InternedStrings()))
                         .build(),
                 // Disable the classpath search for kinds: the first unknown kind would load 40 MB of model classes.
                 false);
@@ -64,4 +72,13 @@ final class ClusterClient {
 
     @JsonIgnoreProperties("managedFields")
     private interface WithoutManagedFields {}
+
+    /// Cached objects repeat the same labels, arguments and condition messages thousands of times.
+    private static final class InternedStrings extends JsonDeserializer<String> {
+        @Override
+        public @Nullable String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            String text = StringDeserializer.instance.deserialize(parser, context);
+            return text == null ? null : text.intern();
+        }
+    }
 }

@@ -3,9 +3,12 @@ package io.redisreplicaset.operator.desired;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /// The names of a replica set's Kubernetes objects.
 public final class Names {
+    private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
+
     private Names() {}
 
     /// The name of a data node, also used as pod name and hostname. It is stable across pod and disk replacements.
@@ -20,7 +23,7 @@ public final class Names {
             return OptionalInt.empty();
         }
         String digits = node.substring(prefix.length());
-        boolean isOrdinal = digits.matches("0|[1-9][0-9]{0,8}");
+        boolean isOrdinal = ORDINAL.matcher(digits).matches();
         return isOrdinal ? OptionalInt.of(Integer.parseInt(digits)) : OptionalInt.empty();
     }
 

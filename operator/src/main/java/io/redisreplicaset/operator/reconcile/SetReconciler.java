@@ -48,7 +48,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,12 +77,6 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// How long a shutdown waits for failovers and switchovers; well within the pod's grace period of 15 s.
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
-    /// How many new replica sets are reconciled at once. Hundreds at a time would fill the heap, and their API
-    /// requests would delay the failovers of running sets.
-    private static final int MAX_CONCURRENT_CREATIONS = 8;
-
-    private static final Duration CREATION_RETRY = Duration.ofSeconds(1);
-
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
@@ -94,7 +87,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private final String coordinator;
     private final BooleanSupplier leads;
     private final WatchedSets sets = new WatchedSets();
-    private final Semaphore creations = new Semaphore(MAX_CONCURRENT_CREATIONS);
+    private final CreationQueue creations = new CreationQueue();
     private volatile @Nullable Parts parts;
     private volatile Consumer<RedisReplicaSet> viewListener = _ -> {};
 
@@ -179,22 +172,25 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     @Override
     public UpdateControl<RedisReplicaSet> reconcile(RedisReplicaSet cached, Context<RedisReplicaSet> context)
             throws InterruptedException {
+        ResourceID id = ResourceID.fromResource(cached);
         if (context.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
             // Child objects are garbage-collected by owner reference. Stop managing the set, so no pod is re-created.
-            sets.forget(ResourceID.fromResource(cached));
+            sets.forget(id);
+            creations.forget(id);
             return UpdateControl.noUpdate();
         }
         Parts here = Objects.requireNonNull(parts, "prepareEventSources must run before reconcile");
         if (hasStarted(cached) || !here.cluster().pods().labelled(cached).isEmpty()) {
+            creations.forget(id);
             return reconcileAndMeasure(cached, here);
         }
-        if (!creations.tryAcquire()) {
-            return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(CREATION_RETRY.toMillis());
+        if (!creations.tryEnter(id)) {
+            return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(CreationQueue.RETRY.toMillis());
         }
         try {
             return reconcileAndMeasure(cached, here);
         } finally {
-            creations.release();
+            creations.leave().ifPresent(here.sources().nodes::propagateEvent);
         }
     }
 

@@ -50,6 +50,7 @@
 /// | [SetReconciler], `ReconcileContext` | reconciles one set; dependencies shared by all sets |
 /// | `WatchedSets`, `WatchedSet` | the sets that this process manages; per-set state between reconciles |
 /// | `KubernetesSetRuntime` | the coordinator's runtime on Kubernetes |
+/// | `CreationQueue` | limits how many new sets are reconciled at once |
 /// | `FailoverGuard` | fails over while a reconcile is stuck |
 /// | `StandbyWatch`, [Takeover] | a standby's assessment of one set; when it takes the lease |
 /// | `SetStore`, `StatusGauges` | reads and writes the custom resource; its status as metrics |

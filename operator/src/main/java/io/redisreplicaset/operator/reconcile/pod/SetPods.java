@@ -9,8 +9,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.failure.PlainReason;
@@ -22,7 +24,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads pods from the informer cache and writes them to the API server. Writes are visible to reads immediately.
@@ -49,9 +53,24 @@ public final class SetPods {
 
     /// All pods with the set's labels, whatever their owner.
     public List<Pod> labelled(RedisReplicaSet set) {
-        List<Pod> cached = List.copyOf(cache.getSecondaryResources(set));
+        List<Pod> cached = cache.labelled(set);
         return overlay.over(
                 cached, set.getMetadata().getNamespace(), set.getMetadata().getName());
+    }
+
+    /// Reads from the API server the pods that have the set's labels and a data node's name, whatever their owner.
+    ///
+    /// Asks for each possible name. To list by label, an API server may read every pod of the namespace from etcd,
+    /// which takes seconds if there are thousands.
+    public List<Pod> readUncached(RedisReplicaSet set) {
+        String name = set.getMetadata().getName();
+        var pods = client.pods().inNamespace(set.getMetadata().getNamespace());
+        var labels = Labels.selector(name).entrySet();
+        return IntStream.range(0, Bounds.MAX_REPLICAS)
+                .mapToObj(ordinal -> pods.withName(Names.node(name, ordinal)).get())
+                .filter(Objects::nonNull)
+                .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(labels))
+                .toList();
     }
 
     public Optional<Pod> of(RedisReplicaSet set, String node) {

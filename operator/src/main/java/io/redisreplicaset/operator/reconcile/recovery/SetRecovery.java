@@ -310,7 +310,7 @@ public final class SetRecovery {
                         .withLabels(labels)
                         .list()
                         .getItems(),
-                client.pods().inNamespace(namespace).withLabels(labels).list().getItems());
+                setPods.readUncached(set));
     }
 
     /// Patches the set's annotations. The patch includes the UID, so that it cannot apply to a re-created set with

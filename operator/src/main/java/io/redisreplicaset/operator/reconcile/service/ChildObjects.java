@@ -59,7 +59,7 @@ public final class ChildObjects {
     }
 
     private List<String> applyServices(RedisReplicaSet set) {
-        List<Pod> pods = List.copyOf(sources.pods.getSecondaryResources(set));
+        List<Pod> pods = sources.pods.labelled(set);
         boolean podsAreLabelled =
                 pods.stream().allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
         Optional<Service> readers =
