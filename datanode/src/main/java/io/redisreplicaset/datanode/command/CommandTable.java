@@ -18,7 +18,8 @@ public final class CommandTable {
 private static final int RECENT_BITS = 6;
 private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-/// A cache of lookups, by the [packed][#pack] name as the client spelled it. It saves folding the case.
+/// A cache of lookups, by the [packed][#pack] name as the client spelled it. It saves folding the case, and
+/// confines [#find] to the main thread.
 private final long[] recentNames = new long[1 << RECENT_BITS];
 
 private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BITS];
@@ -63,7 +64,8 @@ private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BIT
     private void placeAll(int length) {
         slots = new @Nullable Command[length];
         names = new byte[length][];
-        byName.forEach(this::place);
+        Arrays.fill(recentNames, 0);
+byName.forEach(this::place);
     }
 
     private void place(String itsName, Command command) {

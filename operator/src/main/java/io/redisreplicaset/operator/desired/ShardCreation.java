@@ -78,9 +78,7 @@ public record ShardCreation(RedisShardedSet parent, int index) {
         return labelled.stream()
                 .filter(pvc -> NodeVolumes.isRestoring(pvc) && !hasStarted())
                 .findFirst()
-                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that did not finish."
-                        + " Delete the PVCs of all shards to restore again, or remove their annotation "
-                        + NodeVolumes.UNFINISHED_RESTORE + " to serve the data that they have");
+                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that may not have finished." + " Remove the annotation " + NodeVolumes.UNFINISHED_RESTORE + " from the PVCs of all shards to serve their data." + " Or delete them to restore again, which loses any later writes");
     }
 
     private Optional<String> adoptionObstacle(RedisReplicaSet present, String subject) {

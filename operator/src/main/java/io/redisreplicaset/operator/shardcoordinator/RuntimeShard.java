@@ -81,14 +81,14 @@ public record RuntimeShard(
     }
 
     /// Whether a running shard is still applying a change of its spec or image. A new shard also takes a moment to
-    /// confirm its first spec, which is no update.
+    /// confirm its first spec, which counts only if it stalls.
     boolean isUpdating() {
         RedisReplicaSetStatus status = resource.getStatus();
         long generation = resource.getMetadata().getGeneration();
         boolean isApplyingSpec = generation != status.observedGeneration()
                 || (phase() == Phase.RUNNING && isReady() && !ShardRollout.isSettled(resource));
         return hasHadMaster()
-                && ((generation > 1 && isApplyingSpec)
+                && ((isApplyingSpec && (generation > 1 || stalled().isPresent()))
                         || phase() == Phase.UPDATING
                         || status.updatedReplicas() < status.replicas());
     }
