@@ -79,7 +79,7 @@ public final class TableIterator {
         for (int slotIndex = 0; slotIndex < Buckets.SLOTS; slotIndex++) {
             int record = data.getInt(Buckets.slotAt(bucket, slotIndex));
             records[filled] = record;
-            filled += Integer.signum(record) & 1;
+            filled += Integer.signum(record) & 1; // adds 1 unless the reference is 0, without a branch
         }
         count = filled;
     }

@@ -25,6 +25,7 @@ final class LargeCopyTest {
         HASH_WITH_ALL_TTLS("HSET KEY # $; HEXPIRE KEY 1000? FIELDS 1 #", "HDEL KEY #"),
         SORTED_SET("ZADD KEY ? #$", "ZREM KEY #$"),
         LIST("LPUSH KEY #$; RPUSH KEY ?", "LPOP KEY; RPOP KEY"),
+        IDEMPOTENT_STREAM("XADD KEY IDMP p? #$ * f v", "XTRIM KEY MAXLEN 1500"),
         STREAM(
                 "XADD KEY #-1 f $; XREADGROUP GROUP a c? STREAMS KEY >; XREADGROUP GROUP b c STREAMS KEY >",
                 "XDEL KEY #-1; XACK KEY a #-1");
@@ -132,7 +133,7 @@ final class LargeCopyTest {
                         .collect(Collectors.joining(" ", "HLEN KEY; HPEXPIRETIME KEY FIELDS " + ELEMENTS + " ", ""));
             case SORTED_SET -> "ZCOUNT KEY 10 40; ZREVRANGE KEY 100 -100";
             case LIST -> "LLEN KEY; LRANGE KEY -900 -800";
-            case STREAM -> "XINFO STREAM KEY FULL COUNT 0";
+            case STREAM, IDEMPOTENT_STREAM -> "XINFO STREAM KEY FULL COUNT 0";
         };
         return send("DEBUG DIGEST-VALUE KEY; " + details, key);
     }
