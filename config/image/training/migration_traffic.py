@@ -4,6 +4,8 @@ A real migration would need the trained JVM in cluster mode, and unsharded sets 
 profile. This trains the code that both modes share; HandoverRehearsal links the state machine when a shard starts.
 """
 
+from contextlib import closing, suppress
+
 from resp import Connection, Refused, frame
 
 BATCHES = 120
@@ -30,9 +32,9 @@ def copy_keys(link: Connection) -> None:
 
 
 def send_migration_traffic(master_port: int) -> None:
-    link = Connection(master_port)
-    copy_keys(link)
-    link.ask("CLUSTER", "SLOTS")  # Fails outside cluster mode, and so trains the path of error replies such as MOVED.
-    for batch in range(BATCHES):
-        require_success(link.ask("UNLINK", *keys_of(batch)))
-    link.close()
+    # On a starved machine the master can lose its lease and disconnect. That only makes the training less complete.
+    with suppress(ConnectionError), closing(Connection(master_port)) as link:
+        copy_keys(link)
+        link.ask("CLUSTER", "SLOTS")  # Fails outside cluster mode, which trains the path of errors such as MOVED.
+        for batch in range(BATCHES):
+            require_success(link.ask("UNLINK", *keys_of(batch)))

@@ -143,14 +143,14 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         endRequests();
     }
 
+    /// Avoids a type switch, which the JVM would link while a new master's first client waits.
     private void choose(MasterRoute route, long nowNanos) {
-        switch (route) {
-            case MasterRoute.Here() -> serveHere();
-            case MasterRoute.There _, MasterRoute.Nowhere _
-            when port.connectQueue().hasTimedOut(waitingSinceNanos, nowNanos) ->
-                refuse("MASTERDOWN This node knows no master of its set");
-            case MasterRoute.There there when port.mayConnect() -> ask(there, nowNanos);
-            case MasterRoute.There _, MasterRoute.Nowhere _ -> {}
+        if (route instanceof MasterRoute.Here) {
+            serveHere();
+        } else if (port.connectQueue().hasTimedOut(waitingSinceNanos, nowNanos)) {
+            refuse("MASTERDOWN This node knows no master of its set");
+        } else if (route instanceof MasterRoute.There there && port.mayConnect()) {
+            ask(there, nowNanos);
         }
     }
 
