@@ -23,7 +23,6 @@ import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotThreads;
 import io.redisreplicaset.datanode.server.process.Exit;
-import io.redisreplicaset.datanode.slots.HandoverRehearsal;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import io.redisreplicaset.datanode.transport.link.ReplicaFeed;
 import io.redisreplicaset.datanode.transport.link.ShardChannel;
@@ -121,7 +120,7 @@ record DataServices(
         ShardLink.Connector connector = ShardChannel.connector(loop, password);
         ShardMember shard = new ShardMember(parts, core.cluster(), password, connector);
         member.connect(shard);
-        Thread.ofPlatform().daemon().name("slot-rehearsal").start(HandoverRehearsal::run);
+        Thread.ofPlatform().daemon().name("slot-rehearsal").start(ShardMember::rehearseHandover);
         PubSub pubSub = core.clientState().pubSub();
         return new Sharding(shard, Broadcast.start(parts, core.cluster(), pubSub, connector));
     }

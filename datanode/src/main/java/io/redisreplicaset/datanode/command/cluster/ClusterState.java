@@ -96,6 +96,7 @@ public final class ClusterState {
     /// Has the JVM link the code that redirects clients now, instead of while the first handover holds writes.
     private void rehearseSlotLoss() {
         ErrorReply _ = redirect(0, true);
+        // No slot is lost, but this runs the search for the clients of lost slots once.
         mustRecheckClients = true;
     }
 

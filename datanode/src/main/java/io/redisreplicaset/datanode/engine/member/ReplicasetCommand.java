@@ -341,7 +341,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Internal: like CLIENT, but restore the session and allow a later handoff.",
                 "MIGRATION <kind> <migration> <neededBytes> <freeBytes> <reason>",
                 "    Internal: a message from the master of another shard.",
-                "IMPORT <id> <bytes>",
+                "IMPORT <id> <bytes> [<keys>]",
                 "    Internal: the next part of a slot migration's data.",
                 "PUBLISH <epoch> ALL|SHARD <channel> <message> [ALL|SHARD <channel> <message> ...]",
                 "    Internal: Pub/Sub messages from another node of a sharded set.",

@@ -34,9 +34,12 @@ final class CatchUp {
         isProbing = true;
     }
 
-    /// @param hasChanges whether the slots were written since the probe was sent
-    void onProbeAnswered(boolean hasChanges, long nowNanos) {
+    /// @param changeBytes the writes to the slots since the probe was sent
+    void onProbeAnswered(long changeBytes, long nowNanos) {
+        boolean isFast = nowNanos - probedAtNanos <= FAST_PROBE_NANOS;
+        // At this write rate, ChangeThrottle would hold the writes during each further probe.
+        boolean isFutile = changeBytes > SlotExport.CAUGHT_UP_BYTES;
         isProbing = false;
-        isComplete = !hasChanges || nowNanos - probedAtNanos <= FAST_PROBE_NANOS || probes == MAX_PROBES;
+        isComplete = isFast || isFutile || changeBytes == 0 || probes == MAX_PROBES;
     }
 }

@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.engine.state.SlotRecordStore;
 import io.redisreplicaset.datanode.login.InternalPassword;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.resp.MapWriter;
+import io.redisreplicaset.datanode.slots.HandoverRehearsal;
 import io.redisreplicaset.datanode.slots.RoutingMap;
 import io.redisreplicaset.datanode.slots.SlotCommand;
 import io.redisreplicaset.datanode.slots.SlotMaster;
@@ -53,6 +54,11 @@ public final class ShardMember implements ShardControl, EventLoopTask, InfoSourc
         this.links = new MasterLinks(connector, parts.env().log());
         this.log = new MigrationLog(parts.env());
         store.connect(this::updateClientView, this::isOrWasMaster);
+    }
+
+    /// Runs a [HandoverRehearsal]. Any thread may call it.
+    public static void rehearseHandover() {
+        var _ = HandoverRehearsal.run();
     }
 
     // ---- Following the node's role

@@ -108,7 +108,7 @@ final class SlotExport implements WriteObserver {
             return;
         }
         if (catchUp.isProbing() && link.unansweredBytes() == 0) {
-            catchUp.onProbeAnswered(changes.bytes() > 0, nowNanos);
+            catchUp.onProbeAnswered(changes.bytes(), nowNanos);
         }
         if (!catchUp.isProbing()) {
             fillWindow();

@@ -11,30 +11,36 @@ final class CatchUpTest {
     private final CatchUp catchUp = new CatchUp();
     private long nowNanos;
 
-    private boolean isCompleteAfterProbe(long nanos, boolean hasChanges) {
+    private boolean isCompleteAfterProbe(long nanos, long changeBytes) {
         catchUp.onProbeSent(nowNanos);
         assertThat(catchUp.isComplete()).isFalse();
         nowNanos += nanos;
-        catchUp.onProbeAnswered(hasChanges, nowNanos);
+        catchUp.onProbeAnswered(changeBytes, nowNanos);
         return catchUp.isComplete();
     }
 
     @Test
     void probes_repeat_until_one_is_fast() {
-        assertThat(isCompleteAfterProbe(SLOW_NANOS, true)).isFalse();
-        assertThat(isCompleteAfterProbe(CatchUp.FAST_PROBE_NANOS, true)).isTrue();
+        assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
+        assertThat(isCompleteAfterProbe(CatchUp.FAST_PROBE_NANOS, 100)).isTrue();
     }
 
     @Test
     void slots_without_writes_need_one_probe() {
-        assertThat(isCompleteAfterProbe(SLOW_NANOS, false)).isTrue();
+        assertThat(isCompleteAfterProbe(SLOW_NANOS, 0)).isTrue();
+    }
+
+    @Test
+    void probing_stops_if_it_would_get_writes_throttled() {
+        long changeBytes = SlotExport.CAUGHT_UP_BYTES + 1;
+        assertThat(isCompleteAfterProbe(SLOW_NANOS, changeBytes)).isTrue();
     }
 
     @Test
     void a_target_that_is_always_slow_still_gets_the_slots() {
         for (int probe = 1; probe < CatchUp.MAX_PROBES; probe++) {
-            assertThat(isCompleteAfterProbe(SLOW_NANOS, true)).isFalse();
+            assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isFalse();
         }
-        assertThat(isCompleteAfterProbe(SLOW_NANOS, true)).isTrue();
+        assertThat(isCompleteAfterProbe(SLOW_NANOS, 100)).isTrue();
     }
 }

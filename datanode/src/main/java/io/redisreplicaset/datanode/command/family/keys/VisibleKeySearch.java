@@ -19,6 +19,7 @@ final class VisibleKeySearch implements BlockReason.ForScan {
 
     private final Database database;
     private final long nowMillis;
+    private final boolean seesExpired;
     private long cursor = ThreadLocalRandom.current().nextLong();
 
     /// One pass from the random bucket and a full one. If the table shrinks, the first cursor may never recur.
@@ -26,13 +27,14 @@ final class VisibleKeySearch implements BlockReason.ForScan {
 
     private byte @Nullable [] found;
 
-    private VisibleKeySearch(Database database, long nowMillis) {
-        this.database = database;
-        this.nowMillis = nowMillis;
+    private VisibleKeySearch(Invocation in) {
+        this.database = in.database();
+        this.nowMillis = in.nowMillis();
+        this.seesExpired = in.seesExpired();
     }
 
     static void reply(Invocation in) {
-        VisibleKeySearch search = new VisibleKeySearch(in.database(), in.nowMillis());
+        VisibleKeySearch search = new VisibleKeySearch(in);
         for (int slices = 1; !search.advance() && slices < MAX_ATOMIC_SLICES; slices++) {
             if (!in.isInTransaction()) {
                 in.client().block(search);
@@ -55,7 +57,7 @@ final class VisibleKeySearch implements BlockReason.ForScan {
     }
 
     private void visit(StoredKey key) {
-        if (found == null && !database.isHidden(key) && !key.isExpired(nowMillis)) {
+        if (found == null && !database.isHidden(key) && (seesExpired || !key.isExpired(nowMillis))) {
             found = key.bytes();
         }
     }
