@@ -24,6 +24,9 @@ final class RedisLibrary {
     /// The field that marks an error table as already counted in the error statistics.
     static final String IS_COUNTED = "ignore_error_stats_update";
 
+    /// The field of an error table that holds the message.
+    static final LuaString ERROR_FIELD = LuaString.of("err");
+
     private static final int REPLICATE_NOTHING = 0;
     private static final int REPLICATE_TO_FILE = 1;
     private static final int REPLICATE_TO_REPLICAS = 2;
@@ -114,7 +117,7 @@ final class RedisLibrary {
     static LuaTable error(Meter meter, String text, boolean isCounted) {
         LuaTable table = new LuaTable(meter);
         meter.charge(text.length());
-        table.set("err", LuaString.of(text));
+        table.set(ERROR_FIELD, LuaString.of(text));
         if (isCounted) {
             table.set(IS_COUNTED, LuaBoolean.TRUE);
         }
@@ -156,7 +159,7 @@ final class RedisLibrary {
         } catch (ScriptFailure refused) {
             result = error(call.meter(), LuaString.encoded(refused.text()), refused.isCounted());
         }
-        if (raises && result instanceof LuaTable table && !table.get("err").isNil()) {
+        if (raises && result instanceof LuaTable table && !table.get(ERROR_FIELD).isNil()) {
             throw new LuaError(table);
         }
         return result;
@@ -172,14 +175,20 @@ final class RedisLibrary {
         chargeStrings(call);
         byte[][] words = new byte[call.count()][];
         for (int i = 0; i < words.length; i++) {
-            words[i] = switch (call.get(i + 1)) {
-                case LuaString text -> text.bytes();
-                // Use full precision, unlike Lua's own conversion to text.
-                case LuaNumber number -> LuaString.of(text(number.value())).bytes();
-                default -> throw new ScriptFailure("ERR Lua redis lib command arguments must be strings or integers");
-            };
+            words[i] = argument(call.get(i + 1));
         }
         return Request.of(words);
+    }
+
+    private static byte[] argument(LuaValue value) {
+        if (value instanceof LuaString text) {
+            return text.bytes();
+        }
+        if (value instanceof LuaNumber number) {
+            // Use full precision, unlike Lua's own conversion to text.
+            return LuaString.of(text(number.value())).bytes();
+        }
+        throw new ScriptFailure("ERR Lua redis lib command arguments must be strings or integers");
     }
 
     /// Counts the string arguments of a `redis.call` against the script's memory limit, because they are copied. A

@@ -27,12 +27,14 @@ import java.util.Objects;
 final class ReplyReader {
     private final Meter meter;
     private final byte[] bytes;
+    private final boolean mayHaveNils;
     private int at;
 
     /// @param reply holds one complete reply
     ReplyReader(Meter meter, RespWriter reply) {
         this.meter = meter;
         this.bytes = reply.buffer();
+        this.mayHaveNils = reply.protocol() == 3;
     }
 
     LuaValue read() {
@@ -111,7 +113,7 @@ final class ReplyReader {
         if (count < 0) {
             return LuaBoolean.FALSE;
         }
-        LuaTable table = new LuaTable(meter);
+        LuaTable table = mayHaveNils ? new LuaTable(meter) : LuaTable.forList(meter, (int) count);
         for (int i = 1; i <= count; i++) {
             table.set(i, read());
         }

@@ -63,7 +63,9 @@ final class ReplyWriter {
     }
 
     private void table(LuaTable table) {
-        if (table.get("err") instanceof LuaString text) {
+        if (!table.hasHashPart()) {
+            array(table);
+        } else if (table.get(RedisLibrary.ERROR_FIELD) instanceof LuaString text) {
             // Error and status strings end at the first NUL.
             LuaString shown = LuaString.of(metered(text).beforeNul());
             line('-', shown);

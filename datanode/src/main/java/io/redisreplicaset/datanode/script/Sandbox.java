@@ -20,8 +20,6 @@ import java.util.function.Supplier;
 /// The Lua VM with its libraries installed. All scripts share it, so it is read-only: a change by one script would
 /// affect all others.
 final class Sandbox {
-    private static final String ERROR_FIELD = "err";
-
     private final LuaVm machine;
     private final RedisLibrary redis;
 
@@ -107,7 +105,7 @@ final class Sandbox {
     }
 
     LuaTable table(List<byte[]> values) {
-        LuaTable table = new LuaTable(machine.meter());
+        LuaTable table = LuaTable.forList(machine.meter(), values.size());
         int place = 1;
         for (byte[] value : values) {
             table.set(place++, new LuaString(value));
@@ -118,7 +116,7 @@ final class Sandbox {
     /// Returns the error reply for a Lua error. Redis errors are tables with an `err` field.
     static String text(LuaError error) {
         if (error.value() instanceof LuaTable table) {
-            LuaString given = Call.text(table.get(ERROR_FIELD));
+            LuaString given = Call.text(table.get(RedisLibrary.ERROR_FIELD));
             return given == null ? "ERR unknown error" : LuaString.decoded(given.excerpt());
         }
         return "ERR " + LuaString.decoded(RedisLibrary.shown(error.value()));

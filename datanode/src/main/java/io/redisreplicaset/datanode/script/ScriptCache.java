@@ -27,7 +27,11 @@ public final class ScriptCache {
 
     /// Returns the script, or null if it was never cached or has been evicted.
     public @Nullable Script find(String digest) {
-        String key = Ascii.lowerCase(digest);
+        Script script = findExact(digest);
+        return script == null ? findExact(Ascii.lowerCase(digest)) : script;
+    }
+
+    private @Nullable Script findExact(String key) {
         Script script = loaded.get(key);
         return script == null ? evaluated.get(key) : script;
     }

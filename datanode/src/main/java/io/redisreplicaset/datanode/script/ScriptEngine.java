@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Compiles and runs EVAL scripts, one at a time.
 public final class ScriptEngine {
     private static final String CHUNK = "@user_script";
+    private static final LuaString KEYS = LuaString.of("KEYS");
+    private static final LuaString ARGV = LuaString.of("ARGV");
 
     private final Sandbox sandbox;
     private final LuaVm machine;
@@ -32,8 +34,8 @@ public final class ScriptEngine {
         machine = sandbox.machine();
         sandbox.redis().addForEval(machine);
         emptyTable = new LuaTable(machine.meter());
-        machine.globals().set("KEYS", emptyTable);
-        machine.globals().set("ARGV", emptyTable);
+        machine.globals().set(KEYS, emptyTable);
+        machine.globals().set(ARGV, emptyTable);
         sandbox.guard(machine.globals());
         sandbox.protect(machine.globals());
         ownBytes = machine.meter().charged();
@@ -83,17 +85,17 @@ public final class ScriptEngine {
     public void run(Script script, List<byte[]> keys, List<byte[]> arguments, ScriptHost host, RespWriter reply) {
         try {
             sandbox.run(script, CHUNK, host, reply, () -> {
-                setGlobal("KEYS", sandbox.table(keys));
-                setGlobal("ARGV", sandbox.table(arguments));
+                setGlobal(KEYS, sandbox.table(keys));
+                setGlobal(ARGV, sandbox.table(arguments));
                 return machine.run(script.body());
             });
         } finally {
-            setGlobal("KEYS", emptyTable);
-            setGlobal("ARGV", emptyTable);
+            setGlobal(KEYS, emptyTable);
+            setGlobal(ARGV, emptyTable);
         }
     }
 
-    private void setGlobal(String name, LuaTable table) {
+    private void setGlobal(LuaString name, LuaTable table) {
         machine.globals().readOnly(false);
         machine.globals().set(name, table);
         machine.globals().readOnly(true);

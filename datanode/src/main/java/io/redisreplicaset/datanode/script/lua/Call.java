@@ -137,11 +137,10 @@ public final class Call {
 
     /// A string, or a number as text; null for anything else.
     public static @Nullable LuaString text(LuaValue value) {
-        return switch (value) {
-            case LuaString string -> string;
-            case LuaNumber number -> NumberText.string(number);
-            default -> null;
-        };
+        if (value instanceof LuaString string) {
+            return string;
+        }
+        return value instanceof LuaNumber number ? NumberText.string(number) : null;
     }
 
     public LuaTable table(int index) {

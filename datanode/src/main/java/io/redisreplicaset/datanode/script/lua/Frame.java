@@ -65,7 +65,11 @@ abstract sealed class Frame {
         /// `f(g())`, or `...`.
         LuaValue[] open = NO_VALUES;
 
-        private @Nullable Upvalue captured;
+        /// The open upvalues by register. Empty until a closure captures a register.
+        private @Nullable Upvalue[] captured = NO_UPVALUES;
+
+        /// No register from this one upwards has an open upvalue.
+        private int capturedEnd;
 
         Running(@Nullable Frame below, Prototype prototype) {
             super(below);
@@ -85,16 +89,18 @@ abstract sealed class Frame {
 
         /// Ends the call. The frame drops its values, so that they can be collected while it awaits reuse.
         void release() {
-            if (captured != null) {
+            if (capturedEnd > 0) {
                 closeUpvalues(0);
             }
             for (int i = 0; i < boxed.length; i++) {
-                boxed[i] = null;
+                dropBoxed(i);
             }
             below = null;
             upvalues = NO_UPVALUES;
-            varargs = NO_VALUES;
-            open = NO_VALUES;
+            if (varargs.length + open.length > 0) {
+                varargs = NO_VALUES;
+                open = NO_VALUES;
+            }
         }
 
         // ---- Reading and writing registers
@@ -119,6 +125,10 @@ abstract sealed class Frame {
 
         void set(int register, double number) {
             numbers[register] = number;
+            dropBoxed(register);
+        }
+
+        private void dropBoxed(int register) {
             // Storing a reference, even null, costs a GC write barrier.
             if (boxed[register] != null) {
                 boxed[register] = null;
@@ -149,7 +159,12 @@ abstract sealed class Frame {
         /// Copies register `from` of `source` without boxing it.
         private void copy(int register, Running source, int from) {
             numbers[register] = source.numbers[from];
-            boxed[register] = source.boxed[from];
+            LuaValue value = source.boxed[from];
+            if (value == null) {
+                dropBoxed(register);
+            } else {
+                boxed[register] = value;
+            }
         }
 
         /// Sets `wanted` registers, starting at `target`, to the given values. Missing values become nil.
@@ -184,32 +199,27 @@ abstract sealed class Frame {
         /// Returns the upvalue through which Lua closures share the local variable in this register. Creates it
         /// on first use.
         Upvalue capture(int register) {
-            for (Upvalue some = captured; some != null; some = some.next) {
-                if (some.index() == register) {
-                    return some;
-                }
+            if (captured.length == 0) {
+                captured = new Upvalue[boxed.length];
             }
-            Upvalue added = new Upvalue(this, register, captured);
-            captured = added;
-            return added;
+            Upvalue upvalue = captured[register];
+            if (upvalue == null) {
+                upvalue = new Upvalue(this, register);
+                captured[register] = upvalue;
+                capturedEnd = Math.max(capturedEnd, register + 1);
+            }
+            return upvalue;
         }
 
         /// Closes the upvalues of all registers starting at `from`, so that closures keep their values.
         void closeUpvalues(int from) {
-            Upvalue kept = null;
-            Upvalue some = captured;
-            while (some != null) {
-                Upvalue next = some.next;
-                if (some.index() >= from) {
-                    some.close();
-                    some.next = null;
-                } else {
-                    some.next = kept;
-                    kept = some;
+            while (capturedEnd > from) {
+                Upvalue upvalue = captured[--capturedEnd];
+                if (upvalue != null) {
+                    upvalue.close();
+                    captured[capturedEnd] = null;
                 }
-                some = next;
             }
-            captured = kept;
         }
 
         /// Stores the results of the current call instruction and advances to the next instruction.

@@ -83,15 +83,17 @@ public final class LuaString extends LuaValue implements Comparable<LuaString> {
     /// scripts produce.
     @Override
     public int hashCode() {
-        if (hash == 0) {
-            int value = bytes.length;
-            int step = (bytes.length >> 5) + 1;
-            for (int i = bytes.length; i >= step; i -= step) {
-                value ^= (value << 5) + (value >>> 2) + (bytes[i - 1] & 0xFF);
-            }
-            hash = value;
+        return hash != 0 ? hash : computeHash();
+    }
+
+    private int computeHash() {
+        int value = bytes.length;
+        int step = (bytes.length >> 5) + 1;
+        for (int i = bytes.length; i >= step; i -= step) {
+            value ^= (value << 5) + (value >>> 2) + (bytes[i - 1] & 0xFF);
         }
-        return hash;
+        hash = value;
+        return value;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.script.lua;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A Lua table: an array part for the keys 1 to n, and a hash part for the rest.
@@ -19,7 +18,6 @@ public final class LuaTable extends LuaValue {
     private static final int HASH_ELEMENT_BYTES = 48;
 
     private static final int EMPTY_TABLE_BYTES = 56;
-    private static final int LONGEST_ARRAY_BITS = 26;
 
     private final Meter meter;
     private LuaValue[] array = NOTHING;
@@ -42,7 +40,20 @@ public final class LuaTable extends LuaValue {
 
     LuaTable(Meter meter, int arrayLength, int hashLength) {
         this(meter);
-        resize(arrayLength, hashLength);
+        if (arrayLength + hashLength > 0) {
+            resize(arrayLength, hashLength);
+        }
+    }
+
+    /// Creates a table for the non-nil elements 1 to `length`, with the layout that appending them would produce.
+    public static LuaTable forList(Meter meter, int length) {
+        LuaTable table = new LuaTable(meter);
+        if (length > 0) {
+            int slots = 1 << Math.min(TableSize.sizeClass(length), TableSize.MAX_ARRAY_BITS);
+            meter.charge((long) slots * ARRAY_ELEMENT_BYTES);
+            table.resizeArray(slots);
+        }
+        return table;
     }
 
     @Override
@@ -75,6 +86,11 @@ public final class LuaTable extends LuaValue {
     }
 
     // ---- Looking up keys and the table's length
+
+    /// If false, all keys are positive integers.
+    public boolean hasHashPart() {
+        return keys.length > 0;
+    }
 
     public LuaValue get(LuaValue key) {
         if (key instanceof LuaNumber number) {
@@ -122,9 +138,10 @@ public final class LuaTable extends LuaValue {
 
     private int mainSlot(LuaValue key) {
         int mask = keys.length - 1;
-        if (key instanceof LuaString text) {
-            return text.hashCode() & mask;
-        }
+        return key instanceof LuaString text ? text.hashCode() & mask : mainSlotOfNonString(key, mask);
+    }
+
+    private static int mainSlotOfNonString(LuaValue key, int mask) {
         return switch (key) {
             case LuaBoolean truth -> (truth.isTrue() ? 1 : 0) & mask;
             case LuaNumber number -> {
@@ -340,50 +357,10 @@ public final class LuaTable extends LuaValue {
 
     // ---- Resizing the array and hash parts
 
-    /// Rehashes to fit one more key. The array part gets the largest power-of-two size that is more than half full.
+    /// Rehashes to fit one more key.
     private void grow(LuaValue newKey) {
-        // An index above twice the number of entries cannot be in the array part.
-        int[] counts = new int[Math.min(sizeClass(array.length + keys.length + 1) + 1, LONGEST_ARRAY_BITS) + 1];
-        int total = 1;
-        for (int i = 0; i < array.length; i++) {
-            if (!array[i].isNil()) {
-                total++;
-                counts[sizeClass(i + 1)]++;
-            }
-        }
-        for (int i = 0; i < keys.length; i++) {
-            if (!values[i].isNil()) {
-                total++;
-                count(keys[i], counts);
-            }
-        }
-        count(newKey, counts);
-
-        int arrayLength = 0;
-        int inArray = 0;
-        int below = 0;
-        for (int bits = 0; bits < counts.length; bits++) {
-            below += counts[bits];
-            if (counts[bits] > 0 && below > (1 << bits) / 2) {
-                arrayLength = 1 << bits;
-                inArray = below;
-            }
-        }
-        resize(arrayLength, total - inArray);
-    }
-
-    private static void count(LuaValue key, int[] counts) {
-        if (key instanceof LuaNumber number) {
-            int index = (int) number.value();
-            if (index == number.value() && index > 0 && sizeClass(index) < counts.length) {
-                counts[sizeClass(index)]++;
-            }
-        }
-    }
-
-    /// Returns ceil(log2(index)).
-    private static int sizeClass(int index) {
-        return Integer.SIZE - Integer.numberOfLeadingZeros(index - 1);
+        TableSize size = TableSize.toFit(array, keys, values, newKey);
+        resize(size.arrayLength(), size.hashLength());
     }
 
     /// Grows the array part to at least `length`.
@@ -394,16 +371,15 @@ public final class LuaTable extends LuaValue {
     }
 
     private void resize(int arrayLength, int hashLength) {
-        int hashSlots = hashLength == 0 ? 0 : 1 << sizeClass(hashLength);
+        int hashSlots = hashLength == 0 ? 0 : 1 << TableSize.sizeClass(hashLength);
         long more = (long) Math.max(0, arrayLength - array.length) * ARRAY_ELEMENT_BYTES
                 + (long) Math.max(0, hashSlots - keys.length) * HASH_ELEMENT_BYTES;
         meter.charge(more);
         LuaValue[] oldArray = array;
         LuaValue[] oldKeys = keys;
         LuaValue[] oldValues = values;
-        array = arrayLength == array.length ? array : Arrays.copyOf(array, arrayLength);
-        if (arrayLength > oldArray.length) {
-            Arrays.fill(array, oldArray.length, arrayLength, LuaNil.NIL);
+        if (arrayLength != array.length) {
+            resizeArray(arrayLength);
         }
         makeHash(hashSlots);
         for (int i = arrayLength; i < oldArray.length; i++) {
@@ -416,6 +392,15 @@ public final class LuaTable extends LuaValue {
                 addAfterResize(oldKeys[i], oldValues[i]);
             }
         }
+    }
+
+    private void resizeArray(int length) {
+        // Not Arrays.copyOf, which uses reflection until the optimizing compiler has compiled its caller.
+        LuaValue[] resized = new LuaValue[length];
+        for (int i = 0; i < length; i++) {
+            resized[i] = i < array.length ? array[i] : LuaNil.NIL;
+        }
+        array = resized;
     }
 
     private void makeHash(int slots) {

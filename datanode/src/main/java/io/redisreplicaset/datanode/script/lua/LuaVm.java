@@ -62,12 +62,7 @@ public final class LuaVm {
         return globals;
     }
 
-    /// The metatable shared by all strings, or null.
-    @Nullable
-    LuaTable stringMetatable() {
-        return stringMetatable;
-    }
-
+    /// Sets the metatable shared by all strings.
     public void stringMetatable(LuaTable value) {
         stringMetatable = value;
     }
@@ -134,9 +129,13 @@ public final class LuaVm {
             }
             Entry entry = new Entry(running.top);
             running.top = entry;
-            attempt(() -> begin(function, arguments));
+            try {
+                begin(function, arguments);
+            } catch (LuaError error) {
+                unwind(error);
+            }
             while (!entry.isDone) {
-                attempt(() -> processor.run((Running) Objects.requireNonNull(running.top)));
+                interpret();
             }
             return entry.results;
         } finally {
@@ -152,9 +151,9 @@ public final class LuaVm {
         nested++;
     }
 
-    private void attempt(Runnable part) {
+    private void interpret() {
         try {
-            part.run();
+            processor.run((Running) Objects.requireNonNull(running.top));
         } catch (LuaError error) {
             unwind(error);
         }

@@ -56,6 +56,9 @@ public final class NumberText {
         if (nonFinite != null) {
             return nonFinite;
         }
+        if (number == 0 && !keepsZeros) {
+            return isNegative(number) ? "-0" : "0";
+        }
         int digits = Math.max(1, precision);
         String plain = keepsZeros ? null : ShortDecimal.format(number, digits);
         if (plain != null) {
@@ -126,7 +129,7 @@ public final class NumberText {
 
     /// Parses a number, ignoring surrounding whitespace. Returns null if the text is not a number.
     public static @Nullable LuaNumber parse(LuaString text) {
-        if (text.length() > MAX_TEXT_BYTES) {
+        if (text.length() == 0 || text.length() > MAX_TEXT_BYTES) {
             return null;
         }
         LuaNumber plain = ShortDecimal.parse(text.bytes(), 0, text.length());

@@ -35,22 +35,17 @@ final class Operators {
 
     /// Coerces a number or numeric string to a number. Returns null for anything else.
     static @Nullable LuaNumber number(LuaValue value) {
-        return switch (value) {
-            case LuaNumber number -> number;
-            case LuaString text -> NumberText.parse(text);
-            default -> null;
-        };
+        if (value instanceof LuaNumber number) {
+            return number;
+        }
+        return value instanceof LuaString text ? NumberText.parse(text) : null;
     }
 
     // ---- Looking up metamethods, and building type errors
 
     /// Returns the value's metamethod for `event`, or `nil`.
     LuaValue meta(LuaValue value, LuaString event) {
-        LuaTable metatable = switch (value) {
-            case LuaTable table -> table.metatable();
-            case LuaString _ -> machine.stringMetatable();
-            default -> null;
-        };
+        LuaTable metatable = machine.metatable(value);
         return metatable == null ? LuaNil.NIL : metatable.get(event);
     }
 
@@ -75,23 +70,29 @@ final class Operators {
     // ---- Reading and assigning indexed elements
 
     LuaValue element(LuaValue object, LuaValue key) {
+        if (object instanceof LuaTable table) {
+            LuaValue value = table.get(key);
+            if (!value.isNil() || table.metatable() == null) {
+                return value;
+            }
+        }
+        return inheritedElement(object, key);
+    }
+
+    /// Follows the `__index` chain of an object that does not have the key itself.
+    private LuaValue inheritedElement(LuaValue object, LuaValue key) {
         LuaValue from = object;
         for (int i = 0; i < MAX_REFERENCES; i++) {
-            LuaValue handler;
-            if (from instanceof LuaTable table) {
-                LuaValue value = table.get(key);
-                if (!value.isNil() || table.metatable() == null) {
-                    return value;
+            LuaValue value = i > 0 && from instanceof LuaTable table ? table.get(key) : LuaNil.NIL;
+            if (!value.isNil()) {
+                return value;
+            }
+            LuaValue handler = meta(from, INDEX);
+            if (handler.isNil()) {
+                if (from instanceof LuaTable) {
+                    return LuaNil.NIL;
                 }
-                handler = meta(table, INDEX);
-                if (handler.isNil()) {
-                    return value;
-                }
-            } else {
-                handler = meta(from, INDEX);
-                if (handler.isNil()) {
-                    throw wrongType(from, i == 0 ? 1 : -1, "index");
-                }
+                throw wrongType(from, i == 0 ? 1 : -1, "index");
             }
             if (handler instanceof LuaFunction) {
                 return first(handler, from, key);

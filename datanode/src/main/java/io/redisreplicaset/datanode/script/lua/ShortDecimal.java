@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.script.lua;
 
-import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Fast conversion of numbers such as `42` or `-19.95`, which have no exponent and at most 15 digits.
@@ -46,9 +46,27 @@ public final class ShortDecimal {
         for (int scale = 0; scale <= MAX_DIGITS; scale++) {
             double unscaled = Math.rint(number * POWERS_OF_TEN[scale]);
             if (Math.abs(unscaled) < POWERS_OF_TEN[precision] && unscaled / POWERS_OF_TEN[scale] == number) {
-                return BigDecimal.valueOf((long) unscaled, scale).toPlainString();
+                return scale == 0 ? Long.toString((long) unscaled) : plain((long) unscaled, scale);
             }
         }
         return null;
+    }
+
+    /// Formats `unscaled` with a decimal point before its last `scale` digits.
+    private static String plain(long unscaled, int scale) {
+        byte[] text = new byte["-0.".length() + MAX_DIGITS];
+        int at = text.length;
+        long rest = Math.abs(unscaled);
+        for (int digits = 1; rest > 0 || digits <= scale + 1; digits++) {
+            text[--at] = (byte) ('0' + rest % 10);
+            rest /= 10;
+            if (digits == scale) {
+                text[--at] = '.';
+            }
+        }
+        if (unscaled < 0) {
+            text[--at] = '-';
+        }
+        return new String(text, at, text.length - at, StandardCharsets.ISO_8859_1);
     }
 }

@@ -12,14 +12,9 @@ final class Upvalue {
     private final int index;
     private LuaValue closed = LuaNil.NIL;
 
-    /// The next open upvalue of the same frame.
-    @Nullable
-    Upvalue next;
-
-    Upvalue(Running frame, int index, @Nullable Upvalue next) {
+    Upvalue(Running frame, int index) {
         this.frame = frame;
         this.index = index;
-        this.next = next;
     }
 
     LuaValue get() {
@@ -32,10 +27,6 @@ final class Upvalue {
         } else {
             frame.set(index, value);
         }
-    }
-
-    int index() {
-        return index;
     }
 
     void close() {

@@ -8,6 +8,7 @@
 /// | [LuaValue] | the supertype of the value types in the next five rows |
 /// | [LuaNil], [LuaBoolean], [LuaNumber], [LuaString] | nil, boolean, number, byte string |
 /// | [LuaTable] | a table, with the same iteration order and length as in C Lua |
+/// | `TableSize` | the sizes of the array and hash parts when a table grows |
 /// | [LuaFunction] | a callable value |
 /// | [Closure], [NativeFunction] | a function written in Lua; one written in Java |
 /// | [LuaCoroutine], [LuaUserdata] | a coroutine; opaque userdata |

@@ -36,6 +36,7 @@ public final class ScriptCommands {
     private static final int FIRST_KEY = 3;
     private static final int KEY_COUNT = 2;
     private static final int DIGEST_CHARS = 40;
+    private static final String UNKNOWN_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
 
     private ScriptCommands() {}
 
@@ -176,9 +177,8 @@ public final class ScriptCommands {
     }
 
     private static Script known(Invocation in) {
-        ErrorReply unknown = new ErrorReply("NOSCRIPT No matching script. Please use EVAL.");
         if (in.request().length(1) != DIGEST_CHARS) {
-            throw unknown;
+            throw new ErrorReply(UNKNOWN_SCRIPT);
         }
         requireKeyCount(in);
         Script script = in.node().scripts().cache().find(in.text(1));
@@ -187,7 +187,7 @@ public final class ScriptCommands {
         }
         Source replicated = in.node().runtimeState().script(in.text(1));
         if (replicated == null) {
-            throw unknown;
+            throw new ErrorReply(UNKNOWN_SCRIPT);
         }
         Script compiled = in.node().scripts().read(replicated.text());
         in.node().scripts().cache().add(compiled, replicated.isLoaded());
