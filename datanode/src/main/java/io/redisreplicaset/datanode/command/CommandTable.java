@@ -42,7 +42,8 @@ private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BIT
         if (byName.size() * 4 > slots.length) {
             placeAll(slots.length * 2);
         } else {
-            place(command.spec().name(), command);
+            Arrays.fill(recentNames, 0);
+place(command.spec().name(), command);
         }
         return this;
     }
@@ -74,8 +75,7 @@ byName.forEach(this::place);
         while (slots[slot] != null) {
             slot = (slot + 1) & (slots.length - 1);
         }
-        Arrays.fill(recentNames, 0);
-slots[slot] = command;
+        slots[slot] = command;
         names[slot] = name;
     }
 

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// Sends a fixed amount of [WarmUpWorkload] to a [ScratchNode], in slices with pauses that limit the CPU use.
 
 final class WarmUpRun {
-    /// The optimizing compiler takes up a method after 5,000 calls, or more while it is busy.
+    /// The optimizing compiler takes up a method after 8,192 calls (see `jvm.options`), or more while it is busy.
     static final int ROUNDS = 10_000;
 
     private static final int ROUNDS_PER_SLICE = 50;

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One thread that reads routine input for all connections, while the threads that own them stay parked.
 ///
@@ -45,7 +47,8 @@ final class SharedSelector {
         }
     }
 
-    private static final long MAX_SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Logger LOG = LoggerFactory.getLogger(SharedSelector.class);
+private static final long MAX_SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static @Nullable SharedSelector instance;
 
@@ -95,22 +98,24 @@ final class SharedSelector {
         channel.configureBlocking(true);
     }
 
-    private void run() {
-        while (true) {
-            try {
-                selector.select(Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextExpiry - System.nanoTime())) + 1);
-            } catch (IOException broken) {
-                List.copyOf(waiters.keySet()).forEach(this::release);
-            }
-            // Register before any key is cancelled: a channel with a cancelled key is refused until the next select.
-            for (Waiter waiter = arrivals.poll(); waiter != null; waiter = arrivals.poll()) {
-                register(waiter);
-            }
-            selector.selectedKeys().forEach(this::read);
-            selector.selectedKeys().clear();
-            releaseExpired(System.nanoTime());
-        }
-    }
+private void run() {
+while (true) {
+try { serveOnce(); } catch (IOException | RuntimeException | Error fault) {
+// If this thread ended, no quiet data node would ever be polled again.
+LOG.error("Reading keep-alives failed; polling the data nodes instead", fault);
+List.copyOf(waiters.keySet()).forEach(this::release);
+}
+}
+}
+
+private void serveOnce() throws IOException {
+selector.select(Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextExpiry - System.nanoTime())) + 1);
+// Register before any key is cancelled: a channel with a cancelled key is refused until the next select.
+for (Waiter waiter = arrivals.poll(); waiter != null; waiter = arrivals.poll()) { register(waiter); }
+selector.selectedKeys().forEach(this::read);
+selector.selectedKeys().clear();
+releaseExpired(System.nanoTime());
+}
 
     private void register(Waiter waiter) {
         try {
