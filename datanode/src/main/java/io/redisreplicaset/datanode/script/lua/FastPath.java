@@ -9,15 +9,17 @@ import io.redisreplicaset.datanode.script.lua.Frame.Running;
 /// inlining limit. The operators are written out, because helper methods are not inlined if the first scripts
 /// rarely use them. Measure any change with `config/bench/scripts`.
 final class FastPath {
+
+
     /// A bit for each opcode at which entering the loop pays. Most moves and calls prepare or call a library
     /// function, so they are not included.
-    private static final long ENTRY_OPCODES = bits(Op.ADD, Op.MODULO)
-            | bits(Op.JUMP_UNLESS_EQUAL, Op.JUMP_UNLESS_AT_MOST)
-            | 1L << Op.NEXT_FOR
-            | 1L << Op.GET_CAPTURED
+    private static final long ENTRY_OPCODES = bits(Op.ADD, Op.MODULO) | bits(Op.JUMP_UNLESS_EQUAL, Op.JUMP_UNLESS_AT_MOST) | 1L << Op.NEXT_FOR | 1L << Op.GET_CAPTURED
             | 1L << Op.RETURN;
 
-    private FastPath() {}
+    /// Loop iterations are reported in groups of this size, for the check for a timeout.
+private static final int MAX_ITERATIONS = 32;
+
+private FastPath() {}
 
     private static long bits(int first, int last) {
         return (2L << last) - (1L << first);
@@ -28,27 +30,38 @@ final class FastPath {
         return (ENTRY_OPCODES >>> op & 1) != 0;
     }
 
-    /// Executes instructions until it meets one that it cannot handle.
-    ///
-    /// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks.
-    ///
-    /// @return the top frame, whose program counter is at that instruction
-    static Running run(LuaVm machine, Running first) {
-        Running frame = first;
-        while (true) {
-            int[] code = frame.prototype.code();
-            double[] constants = frame.prototype.numbers();
-            double[] numbers = frame.numbers;
-            int next = frame.at;
-            while (true) {
-                int at = next;
-                frame.at = at;
-                next = at + Prototype.STRIDE;
-                int op = code[at];
-                int a = code[at + 1];
-                int b = code[at + 2];
-                int c = code[at + 3];
-                if (op >= Op.ADD && op <= Op.MODULO) {
+/// Executes instructions until it meets one that it cannot handle.
+///
+/// @return the top frame, whose program counter is at that instruction
+static Running run(LuaVm machine, Running first) {
+Running frame = first;
+while (true) {
+int iterations = runNumeric(frame);
+if (iterations > 0) { machine.meter().steps(iterations); continue; }
+
+int[] code = frame.prototype.code();
+int at = frame.at;
+int op = code[at]; int a = code[at + 1]; int b = code[at + 2];
+if (op == Op.MOVE) { frame.move(a, b); frame.at = at + Prototype.STRIDE;
+} else if (op == Op.GET_CAPTURED) { frame.set(a, frame.upvalues[b].get()); frame.at = at + Prototype.STRIDE;
+} else if (op == Op.CALL && frame.value(a) instanceof Closure closure) { frame = machine.begin(closure, frame, a + 1, b);
+} else if (op == Op.RETURN && frame.below instanceof Running caller) { caller.receive(frame, a, b); machine.pop(frame); frame = caller;
+} else { return frame; }
+}
+}
+
+/// Executes instructions on numbers. The loop is kept small, so that its variables stay in CPU registers.
+///
+/// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks.
+///
+/// @return the number of `for` iterations that have ended
+private static int runNumeric(Running frame) {
+int[] code = frame.prototype.code(); double[] constants = frame.prototype.numbers(); double[] numbers = frame.numbers;
+int at = frame.at;
+int iterations = 0;
+while (true) {
+int op = code[at]; int a = code[at + 1]; int b = code[at + 2]; int c = code[at + 3];
+if (op >= Op.ADD && op <= Op.MODULO) {
                     double left = b >= 0 ? numbers[b] : constants[~b];
                     double right = c >= 0 ? numbers[c] : constants[~c];
                     double result = switch (op) {
@@ -59,14 +72,15 @@ final class FastPath {
                         default -> left - Math.floor(left / right) * right;
                     };
                     if (Double.isNaN(result)) {
-                        return frame;
+                        break;
                     }
                     frame.set(a, result);
+at += Prototype.STRIDE;
                 } else if (op >= Op.JUMP_UNLESS_EQUAL && op <= Op.JUMP_UNLESS_AT_MOST) {
                     double left = b >= 0 ? numbers[b] : constants[~b];
                     double right = c >= 0 ? numbers[c] : constants[~c];
                     if (Double.isNaN(left - right)) {
-                        return frame;
+                        break;
                     }
                     boolean holds = switch (op) {
                         case Op.JUMP_UNLESS_EQUAL -> left == right;
@@ -74,28 +88,13 @@ final class FastPath {
                         case Op.JUMP_UNLESS_LESS -> left < right;
                         default -> left <= right;
                     };
-                    next = holds ? next : a;
-                } else if (op == Op.NEXT_FOR) {
-                    if (frame.enterIteration(a, numbers[a] + numbers[a + 2])) {
-                        machine.meter().step();
-                        next = b;
-                    }
-                } else if (op == Op.MOVE) {
-                    frame.move(a, b);
-                } else if (op == Op.GET_CAPTURED) {
-                    frame.set(a, frame.upvalues[b].get());
-                } else if (op == Op.CALL && frame.value(a) instanceof Closure closure) {
-                    frame = machine.begin(closure, frame, a + 1, b);
-                    break;
-                } else if (op == Op.RETURN && frame.below instanceof Running caller) {
-                    caller.receive(frame, a, b);
-                    machine.pop(frame);
-                    frame = caller;
-                    break;
-                } else {
-                    return frame;
-                }
-            }
-        }
-    }
+                    at = holds ? at + Prototype.STRIDE : a;
+                } else if (op == Op.NEXT_FOR && iterations < MAX_ITERATIONS) {
+iterations++;
+at = frame.enterIteration(a, numbers[a] + numbers[a + 2]) ? b : at + Prototype.STRIDE;
+} else { break; }
+}
+frame.at = at;
+return iterations;
+}
 }
