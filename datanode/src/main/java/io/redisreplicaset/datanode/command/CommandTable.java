@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.command;
-import io.redisreplicaset.datanode.memory.LittleEndian;
-import java.util.Arrays;
 
 import io.redisreplicaset.datanode.command.spec.CommandSpec;
+import io.redisreplicaset.datanode.memory.LittleEndian;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The command table. Looks up commands by the bytes of their name, ignoring case, without allocating a string.
 public final class CommandTable {
-private static final int RECENT_BITS = 6;
-private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
+    private static final int RECENT_BITS = 6;
+    private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-/// A cache of lookups, by the [packed][#pack] name as the client spelled it. It saves folding the case, and
-/// confines [#find] to the main thread.
-private final long[] recentNames = new long[1 << RECENT_BITS];
+    /// A cache of lookups, by the [packed][#pack] name as the client spelled it. It saves folding the case, and
+    /// confines [#find] to the main thread.
+    private final long[] recentNames = new long[1 << RECENT_BITS];
 
-private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BITS];
+    private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BITS];
 
     private final Map<String, Command> byName = new LinkedHashMap<>();
     private final Map<String, Command> renamed = new HashMap<>();
@@ -43,7 +43,7 @@ private final @Nullable Command[] recent = new @Nullable Command[1 << RECENT_BIT
             placeAll(slots.length * 2);
         } else {
             Arrays.fill(recentNames, 0);
-place(command.spec().name(), command);
+            place(command.spec().name(), command);
         }
         return this;
     }
@@ -66,7 +66,7 @@ place(command.spec().name(), command);
         slots = new @Nullable Command[length];
         names = new byte[length][];
         Arrays.fill(recentNames, 0);
-byName.forEach(this::place);
+        byName.forEach(this::place);
     }
 
     private void place(String itsName, Command command) {
@@ -85,20 +85,27 @@ byName.forEach(this::place);
         int offset = request.offset(0);
         int length = request.length(0);
         long packed = pack(buffer, offset, length);
-if (packed == 0) { return find(buffer, offset, length); }
-int index = (int) ((packed * HASH_MULTIPLIER) >>> (Long.SIZE - RECENT_BITS));
-if (recentNames[index] != packed) { recentNames[index] = packed; recent[index] = find(buffer, offset, length); }
-return recent[index];
-}
+        if (packed == 0) {
+            return find(buffer, offset, length);
+        }
+        int index = (int) ((packed * HASH_MULTIPLIER) >>> (Long.SIZE - RECENT_BITS));
+        if (recentNames[index] != packed) {
+            recentNames[index] = packed;
+            recent[index] = find(buffer, offset, length);
+        }
+        return recent[index];
+    }
 
-/// Packs a short name and its length into a number. Returns 0 if that takes more than one read.
-private static long pack(byte[] buffer, int offset, int length) {
-if (length == 0 || length >= Long.BYTES || offset > buffer.length - Long.BYTES) { return 0; }
-return (LittleEndian.getLong(buffer, offset) << (Long.SIZE - length * Byte.SIZE)) | length;
-}
+    /// Packs a short name and its length into a number. Returns 0 if that takes more than one read.
+    private static long pack(byte[] buffer, int offset, int length) {
+        if (length == 0 || length >= Long.BYTES || offset > buffer.length - Long.BYTES) {
+            return 0;
+        }
+        return (LittleEndian.getLong(buffer, offset) << (Long.SIZE - length * Byte.SIZE)) | length;
+    }
 
-private @Nullable Command find(byte[] buffer, int offset, int length) {
-int slot = hash(buffer, offset, length) & (slots.length - 1);
+    private @Nullable Command find(byte[] buffer, int offset, int length) {
+        int slot = hash(buffer, offset, length) & (slots.length - 1);
         for (Command command = slots[slot]; command != null; command = slots[slot]) {
             if (isName(names[slot], buffer, offset, length)) {
                 return command;

@@ -366,9 +366,9 @@ public final class Engine {
         client.interacted(dispatcher.nowMillis());
     }
 
-
-
-public PipelinePrefetcher prefetcher() { return prefetch; }
+    public PipelinePrefetcher prefetcher() {
+        return prefetch;
+    }
 
     /// Runs one request.
     ///

@@ -24,7 +24,7 @@ public final class Database {
     private final int index;
     private final Memory memory;
     private final KeyHash hashing;
-private final KeyHashCache hashCache;
+    private final KeyHashCache hashCache;
     private final Records records;
     private final KeyViews views;
     private final AccessClock access;
@@ -41,7 +41,7 @@ private final KeyHashCache hashCache;
         this.index = index;
         this.memory = parts.memory();
         this.hashing = parts.hashing();
-this.hashCache = parts.hashCache();
+        this.hashCache = parts.hashCache();
         this.records = parts.records();
         this.views = parts.views();
         this.access = parts.access();
@@ -178,7 +178,9 @@ this.hashCache = parts.hashCache();
         return hashing.hash(key, offset, length);
     }
 
-KeyHashCache hashCache() { return hashCache; }
+    KeyHashCache hashCache() {
+        return hashCache;
+    }
 
     /// Prefetches keys into the CPU cache.
     ///

@@ -29,7 +29,9 @@ public final class Keyspace {
         this(
                 new KeyspaceParts(
                         memory,
-                        hashing, new KeyHashCache(hashing), values,
+                        hashing,
+                        new KeyHashCache(hashing),
+                        values,
                         records,
                         new KeyViews(memory),
                         new AccessClock(random),
@@ -57,7 +59,9 @@ public final class Keyspace {
         return parts.memory();
     }
 
-public KeyHashCache hashCache() { return parts.hashCache(); }
+    public KeyHashCache hashCache() {
+        return parts.hashCache();
+    }
 
     /// Returns what is needed to build a value before it is stored under a key: the allocator, the hash function and
     /// the encoding limits.

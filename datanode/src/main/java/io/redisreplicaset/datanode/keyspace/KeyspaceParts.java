@@ -7,7 +7,8 @@ import io.redisreplicaset.datanode.value.ValueParts;
 /// State shared by all databases in the same `Memory`.
 record KeyspaceParts(
         Memory memory,
-        KeyHash hashing, KeyHashCache hashCache,
+        KeyHash hashing,
+        KeyHashCache hashCache,
         ValueParts values,
         Records records,
         KeyViews views,

@@ -62,10 +62,11 @@ public final class Prefetch {
     /// gain comes from loading several keys in parallel.
     public void run(Database database, byte[] buffer) {
         if (count > 1) {
-KeyHashCache cache = database.hashCache(); cache.begin(buffer);
+            KeyHashCache cache = database.hashCache();
+            cache.begin(buffer);
             for (int i = 0; i < count; i++) {
                 hashes[i] = database.hash(buffer, keyOffsets[i], keyLengths[i]);
-cache.add(keyOffsets[i], keyLengths[i], hashes[i]);
+                cache.add(keyOffsets[i], keyLengths[i], hashes[i]);
             }
             database.prefetch(hashes, count, records);
             if (fetchRoots()) {

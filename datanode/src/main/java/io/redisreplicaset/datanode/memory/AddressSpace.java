@@ -14,8 +14,8 @@ final class AddressSpace implements AutoCloseable {
     private final MemorySegment spans;
     private final MemorySegment directory;
     private final Region dataRegion;
-private final Region spansRegion;
-private long opened;
+    private final Region spansRegion;
+    private long opened;
 
     /// @param capacity the bytes to reserve for data; rounded up to a multiple of 64 MiB, or of 64 KiB for
     ///     capacities below 64 MiB
@@ -27,11 +27,11 @@ private long opened;
         this.data = reservation.segment().asSlice(0, dataBytes);
         this.spans = reservation.segment().asSlice(dataBytes, spanBytes);
         this.directory = reservation.segment().asSlice(dataBytes + spanBytes, directoryBytes);
-this.dataRegion = new Region(data);
-this.spansRegion = new Region(spans);
-}
+        this.dataRegion = new Region(data);
+        this.spansRegion = new Region(spans);
+    }
 
-private static long up(long bytes, long unit) {
+    private static long up(long bytes, long unit) {
         return (bytes + unit - 1) / unit * unit;
     }
 
@@ -39,9 +39,13 @@ private static long up(long bytes, long unit) {
         return data;
     }
 
-Region dataRegion() { return dataRegion; }
+    Region dataRegion() {
+        return dataRegion;
+    }
 
-Region spans() { return spansRegion; }
+    Region spans() {
+        return spansRegion;
+    }
 
     MemorySegment directory() {
         return directory;
@@ -87,6 +91,8 @@ Region spans() { return spansRegion; }
 
     @Override
     public void close() {
-        dataRegion.close(); spansRegion.close(); reservation.close();
+        dataRegion.close();
+        spansRegion.close();
+        reservation.close();
     }
 }

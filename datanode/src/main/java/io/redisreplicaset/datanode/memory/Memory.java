@@ -2,11 +2,8 @@ package io.redisreplicaset.datanode.memory;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.redisreplicaset.datanode.buffer.SharedBytes;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteOrder;
 
 /// The off-heap memory that holds the data set. Main thread only.
 ///
@@ -34,11 +31,9 @@ public class Memory implements DataReader, AutoCloseable {
     /// The prefetch limit per allocation. The CPU's own prefetcher handles longer sequential reads.
     private static final int MAX_TOUCHED_BYTES = 4 * CACHE_LINE_BYTES;
 
-    
-
     private final AddressSpace addresses;
     private final MemorySegment data;
-private final Region region;
+    private final Region region;
     private final int unitShift;
     private final Spans spans;
     private final CopyOnWriteBlocks copyOnWrite;
@@ -66,7 +61,7 @@ private final Region region;
     Memory(AddressSpace addresses) {
         this.addresses = addresses;
         this.data = addresses.data();
-this.region = addresses.dataRegion();
+        this.region = addresses.dataRegion();
         this.unitShift = data.byteSize() > DEFAULT_CAPACITY ? 4 : 3;
         SpanTable table = new SpanTable(addresses.spans());
         this.spans = new Spans(addresses, table);
@@ -82,8 +77,6 @@ this.region = addresses.dataRegion();
     public static Memory reserve(long capacity) {
         return new Memory(addresses(capacity));
     }
-
-
 
     static AddressSpace addresses(long capacity) {
         if (capacity > MAX_CAPACITY) {

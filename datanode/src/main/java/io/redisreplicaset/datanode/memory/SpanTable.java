@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.memory;
 
-
 /// The allocator's metadata, stored apart from the data. Each span (64 KiB slab) has a 512-byte entry with its size
 /// class, a bitmap of its free slots, and linked-list pointers.
 ///
@@ -15,7 +14,6 @@ final class SpanTable {
     static final int RUN = -2;
     static final int BLOCK_COPIES = -3;
 
-    
     private static final int CLASS = 0;
     private static final int COUNT = 4;
     private static final int NEXT = 8;

@@ -29,7 +29,7 @@ public final class Request {
     private int[] offsets = new int[8];
     private int[] lengths = new int[8];
     private long argumentBytes;
-private int rawOffset;
+    private int rawOffset;
     private int rawLength;
     private boolean isCanonical;
     private boolean hasOffHeap;
@@ -69,7 +69,7 @@ private int rawOffset;
         buffer = source;
         count = 0;
         rawLength = 0;
-argumentBytes = 0;
+        argumentBytes = 0;
         isCanonical = false;
         hasOffHeap = false;
     }
@@ -81,7 +81,7 @@ argumentBytes = 0;
         }
         offsets[count] = offset;
         lengths[count++] = length;
-argumentBytes += length;
+        argumentBytes += length;
     }
 
     /// Records where the request's raw bytes are in the buffer. `large` lists the arguments that are stored off-heap.
@@ -103,7 +103,7 @@ argumentBytes += length;
         }
         buffer = NOTHING;
         count = 0;
-argumentBytes = 0;
+        argumentBytes = 0;
     }
 
     /// Number of arguments, the command's name included.
@@ -305,7 +305,9 @@ argumentBytes = 0;
 
     /// Bytes that the arguments take in the buffer.
     public long heapBytes() {
-if (!hasOffHeap) { return argumentBytes; }
+        if (!hasOffHeap) {
+            return argumentBytes;
+        }
         long total = 0;
         for (int i = 0; i < count; i++) {
             total += bufferedLength(i);
@@ -314,7 +316,8 @@ if (!hasOffHeap) { return argumentBytes; }
     }
 
     /// The total length of all arguments, used to enforce limits.
-    public long argumentBytes() { return argumentBytes;
+    public long argumentBytes() {
+        return argumentBytes;
     }
 
     static byte lower(byte b) {

@@ -159,7 +159,9 @@ final class RedisLibrary {
         } catch (ScriptFailure refused) {
             result = error(call.meter(), LuaString.encoded(refused.text()), refused.isCounted());
         }
-        if (raises && result instanceof LuaTable table && !table.get(ERROR_FIELD).isNil()) {
+        if (raises
+                && result instanceof LuaTable table
+                && !table.get(ERROR_FIELD).isNil()) {
             throw new LuaError(table);
         }
         return result;

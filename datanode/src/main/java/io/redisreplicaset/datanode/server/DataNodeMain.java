@@ -59,7 +59,6 @@ public final class DataNodeMain {
         long _ = Memory.limitOfSystem();
         var _ = AllCommands.known();
         String _ = LogWriter.now();
-        
     }
 
     /// Halts after the main thread has died. By default the JVM would exit with code 0, or keep running without serving

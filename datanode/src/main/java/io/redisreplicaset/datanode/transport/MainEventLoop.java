@@ -1,7 +1,4 @@
 package io.redisreplicaset.datanode.transport;
-import java.util.Deque;
-import io.redisreplicaset.datanode.resp.RequestBatch;
-import java.util.ArrayDeque;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -13,7 +10,10 @@ import io.netty.channel.ManualIoEventLoop;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.port.Clock;
+import io.redisreplicaset.datanode.resp.RequestBatch;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +43,7 @@ public final class MainEventLoop {
     private final PrewarmedConnections spareUpstream = new PrewarmedConnections(this);
     private final List<Unflushed> unflushed = new ArrayList<>();
     private final Deque<RequestBatch> idleBatches = new ArrayDeque<>();
-private @Nullable Throwable failure;
+    private @Nullable Throwable failure;
     private volatile boolean isStopping;
     private final Clock clock;
     private volatile long iterationEndNanos;
@@ -122,10 +122,15 @@ private @Nullable Throwable failure;
         return scratch;
     }
 
-/// All connections share one batch. A second one exists for the requests that are served during a long script.
-public RequestBatch borrowBatch() { return idleBatches.isEmpty() ? new RequestBatch() : idleBatches.pop(); }
+    /// All connections share one batch. A second one exists for the requests that are served during a long script.
+    public RequestBatch borrowBatch() {
+        return idleBatches.isEmpty() ? new RequestBatch() : idleBatches.pop();
+    }
 
-public void returnBatch(RequestBatch batch) { batch.clear(); idleBatches.push(batch); }
+    public void returnBatch(RequestBatch batch) {
+        batch.clear();
+        idleBatches.push(batch);
+    }
 
     public ReplyBatch replies() {
         return replies;

@@ -52,21 +52,21 @@ final class CommandTableTest {
         assertThat(table.find(Request.of("C`D"))).isNull();
     }
 
-@Test
-void a_cached_lookup_ignores_the_bytes_after_the_name_and_follows_a_rename() {
-CommandTable table = new CommandTable().add(spec("get")).add(spec("getset"));
-Command get = table.command("get");
+    @Test
+    void a_cached_lookup_ignores_the_bytes_after_the_name_and_follows_a_rename() {
+        CommandTable table = new CommandTable().add(spec("get")).add(spec("getset"));
+        Command get = table.command("get");
 
-assertThat(table.find(Request.of("GET", "SET and more"))).isSameAs(get);
-assertThat(table.find(Request.of("GETSET", " and more"))).isSameAs(table.command("getset"));
-assertThat(table.find(Request.of("\0GET", "a long key"))).isNull();
-assertThat(table.find(Request.of("READ", "a long key"))).isNull();
+        assertThat(table.find(Request.of("GET", "SET and more"))).isSameAs(get);
+        assertThat(table.find(Request.of("GETSET", " and more"))).isSameAs(table.command("getset"));
+        assertThat(table.find(Request.of("\0GET", "a long key"))).isNull();
+        assertThat(table.find(Request.of("READ", "a long key"))).isNull();
 
-table.rename("get", "read");
+        table.rename("get", "read");
 
-assertThat(table.find(Request.of("GET", "a long key"))).isNull();
-assertThat(table.find(Request.of("READ", "a long key"))).isSameAs(get);
-}
+        assertThat(table.find(Request.of("GET", "a long key"))).isNull();
+        assertThat(table.find(Request.of("READ", "a long key"))).isSameAs(get);
+    }
 
     @Test
     void a_renamed_command_keeps_its_old_name_only_in_the_replication_stream() {

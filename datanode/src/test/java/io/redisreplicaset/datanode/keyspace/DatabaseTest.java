@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.keyspace;
-import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.redisreplicaset.datanode.value.Encoding;
 import io.redisreplicaset.datanode.value.ListValue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -83,25 +83,25 @@ final class DatabaseTest {
         assertThat(memory.lastPrefetched()).containsExactly(plain, expiring, ofLongKey);
     }
 
-@Test
-void finds_prefetched_keys_in_any_order_and_other_keys_in_the_reused_buffer() {
-List.of("a", "b", "ab", "c").forEach(key -> set(key, "value"));
-byte[] buffer = bytes("ab");
-Prefetch keys = new Prefetch(memory);
-keys.add(0, 1);
-keys.add(1, 1);
+    @Test
+    void finds_prefetched_keys_in_any_order_and_other_keys_in_the_reused_buffer() {
+        List.of("a", "b", "ab", "c").forEach(key -> set(key, "value"));
+        byte[] buffer = bytes("ab");
+        Prefetch keys = new Prefetch(memory);
+        keys.add(0, 1);
+        keys.add(1, 1);
 
-keys.run(database, buffer);
+        keys.run(database, buffer);
 
-assertThat(database.find(buffer, 0, 2)).isNotNull();
-assertThat(database.find(buffer, 1, 1)).isNotNull();
-assertThat(database.find(buffer, 0, 1)).isNotNull();
+        assertThat(database.find(buffer, 0, 2)).isNotNull();
+        assertThat(database.find(buffer, 1, 1)).isNotNull();
+        assertThat(database.find(buffer, 0, 1)).isNotNull();
 
-keyspace.hashCache().clear();
-buffer[1] = 'c';
+        keyspace.hashCache().clear();
+        buffer[1] = 'c';
 
-assertThat(database.find(buffer, 1, 1)).isNotNull();
-}
+        assertThat(database.find(buffer, 1, 1)).isNotNull();
+    }
 
     @Test
     void has_a_key_to_the_end_of_its_last_millisecond() {

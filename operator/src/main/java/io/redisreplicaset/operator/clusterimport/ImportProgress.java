@@ -40,7 +40,10 @@ record ImportProgress(SourceState state, String message) {
         }
         view.followers()
                 .forEach((index, shard) -> ofShard(
-                                view, view.shardNames().apply(index), shard, source.masters().get(index))
+                                view,
+                                view.shardNames().apply(index),
+                                shard,
+                                source.masters().get(index))
                         .ifPresent(all::add));
         return all.stream().min(Comparator.comparingInt(each -> MOST_URGENT_FIRST.indexOf(each.state)));
     }

@@ -173,7 +173,8 @@ final class NodeLink implements AutoCloseable {
                 return false;
             }
             Optional<long[]> match = expected.match(input, from, to);
-            match.ifPresent(counters -> status.repeat(() -> NodeStatusReader.reread(expected.status(counters)), arrived));
+            match.ifPresent(
+                    counters -> status.repeat(() -> NodeStatusReader.reread(expected.status(counters)), arrived));
             return match.isPresent();
         } finally {
             commandLock.unlock();

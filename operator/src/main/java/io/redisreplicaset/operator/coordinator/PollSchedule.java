@@ -114,7 +114,6 @@ final class PollSchedule {
                 && !status.shuttingDown()
                 && !status.activity().isOccupied()
                 && !status.activity().isLagging()
-                && status.peers().stream()
-                        .allMatch(peer -> peer.connected() && peer.heardMillis() <= maxHeardMillis());
+                && status.peers().stream().allMatch(peer -> peer.connected() && peer.heardMillis() <= maxHeardMillis());
     }
 }

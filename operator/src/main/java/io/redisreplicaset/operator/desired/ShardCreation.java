@@ -78,7 +78,10 @@ public record ShardCreation(RedisShardedSet parent, int index) {
         return labelled.stream()
                 .filter(pvc -> NodeVolumes.isRestoring(pvc) && !hasStarted())
                 .findFirst()
-                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that may not have finished." + " Remove the annotation " + NodeVolumes.UNFINISHED_RESTORE + " from the PVCs of all shards to serve their data." + " Or delete those PVCs to restore again, which loses any later writes");
+                .map(pvc -> "PVC " + pvc.getMetadata().getName() + " is left from a restore that may not have finished."
+                        + " Remove the annotation " + NodeVolumes.UNFINISHED_RESTORE
+                        + " from the PVCs of all shards to serve their data."
+                        + " Or delete those PVCs to restore again, which loses any later writes");
     }
 
     private Optional<String> adoptionObstacle(RedisReplicaSet present, String subject) {

@@ -49,7 +49,8 @@ public final class ShardRollout {
         Map<Integer, RedisReplicaSet> stage = nextStage(parent, shards);
         List<Integer> outdated = indexes(
                 shards,
-                (index, shard) -> !Objects.requireNonNull(stage.get(index)).getSpec().equals(shard.getSpec()));
+                (index, shard) ->
+                        !Objects.requireNonNull(stage.get(index)).getSpec().equals(shard.getSpec()));
         List<Integer> unsettled = indexes(shards, (_, shard) -> !isSettled(shard));
         if (!outdated.isEmpty() && outdated.containsAll(unsettled)) {
             // An unhealthy shard goes first: the new template may be its fix, and no second shard is disturbed.

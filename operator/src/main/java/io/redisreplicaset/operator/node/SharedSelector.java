@@ -48,7 +48,7 @@ final class SharedSelector {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedSelector.class);
-private static final long MAX_SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long MAX_SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static @Nullable SharedSelector instance;
 
@@ -98,24 +98,28 @@ private static final long MAX_SLEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
         channel.configureBlocking(true);
     }
 
-private void run() {
-while (true) {
-try { serveOnce(); } catch (IOException | RuntimeException | Error fault) {
-// If this thread ended, no quiet data node would ever be polled again.
-LOG.error("Reading keep-alives failed; polling the data nodes instead", fault);
-List.copyOf(waiters.keySet()).forEach(this::release);
-}
-}
-}
+    private void run() {
+        while (true) {
+            try {
+                serveOnce();
+            } catch (IOException | RuntimeException | Error fault) {
+                // If this thread ended, no quiet data node would ever be polled again.
+                LOG.error("Reading keep-alives failed; polling the data nodes instead", fault);
+                List.copyOf(waiters.keySet()).forEach(this::release);
+            }
+        }
+    }
 
-private void serveOnce() throws IOException {
-selector.select(Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextExpiry - System.nanoTime())) + 1);
-// Register before any key is cancelled: a channel with a cancelled key is refused until the next select.
-for (Waiter waiter = arrivals.poll(); waiter != null; waiter = arrivals.poll()) { register(waiter); }
-selector.selectedKeys().forEach(this::read);
-selector.selectedKeys().clear();
-releaseExpired(System.nanoTime());
-}
+    private void serveOnce() throws IOException {
+        selector.select(Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextExpiry - System.nanoTime())) + 1);
+        // Register before any key is cancelled: a channel with a cancelled key is refused until the next select.
+        for (Waiter waiter = arrivals.poll(); waiter != null; waiter = arrivals.poll()) {
+            register(waiter);
+        }
+        selector.selectedKeys().forEach(this::read);
+        selector.selectedKeys().clear();
+        releaseExpired(System.nanoTime());
+    }
 
     private void register(Waiter waiter) {
         try {

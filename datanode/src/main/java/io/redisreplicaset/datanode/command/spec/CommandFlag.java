@@ -65,7 +65,6 @@ public enum CommandFlag {
     }
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
-    
 
     /// Whether `COMMAND INFO` reports this flag. As in Redis, some flags are hidden.
     public boolean isReported() {
@@ -90,8 +89,10 @@ public enum CommandFlag {
         return wireName;
     }
 
-/// This flag's bit in a flag mask, which is never persisted. Unlike a field, the ordinal is a constant to
-/// the JIT.
-@SuppressWarnings("EnumOrdinal")
-public int bit() { return 1 << ordinal(); }
+    /// This flag's bit in a flag mask, which is never persisted. Unlike a field, the ordinal is a constant to
+    /// the JIT.
+    @SuppressWarnings("EnumOrdinal")
+    public int bit() {
+        return 1 << ordinal();
+    }
 }

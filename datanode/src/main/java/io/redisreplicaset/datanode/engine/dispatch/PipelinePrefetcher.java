@@ -1,5 +1,4 @@
 package io.redisreplicaset.datanode.engine.dispatch;
-import io.redisreplicaset.datanode.resp.RequestBatch;
 
 import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
@@ -8,6 +7,7 @@ import io.redisreplicaset.datanode.command.spec.CommandSpec;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.Prefetch;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestBatch;
 import java.util.function.IntConsumer;
 
 /// Prefetches the keys of pipelined requests into the CPU cache before they run, so that their cache misses overlap. It
@@ -26,8 +26,8 @@ public final class PipelinePrefetcher {
 
     private final Prefetch keys;
 
-/// The request whose keys are being collected.
-private Request request = new Request();
+    /// The request whose keys are being collected.
+    private Request request = new Request();
 
     public PipelinePrefetcher(Keyspace keyspace, CommandTable commands) {
         this.keyspace = keyspace;
@@ -35,32 +35,41 @@ private Request request = new Request();
         this.keys = new Prefetch(keyspace.memory());
     }
 
-/// Prefetches the keys of the next requests in `buffer[from, to)`, for a caller that has its own parser.
-///
-/// @return the position of the first request that was not examined
-public int prefetch(Client client, byte[] buffer, int from, int to) {
-if (keyspace.memory().usedBytes() < MIN_BYTES) { return to; }
-ahead.parse(buffer, from, to);
-int next = prefetch(client, ahead, 0);
-int position = next == ahead.size() && !ahead.isFull() ? to : ahead.end(next - 1);
-ahead.clear();
-forgetHashes();
-return position;
-}
+    /// Prefetches the keys of the next requests in `buffer[from, to)`, for a caller that has its own parser.
+    ///
+    /// @return the position of the first request that was not examined
+    public int prefetch(Client client, byte[] buffer, int from, int to) {
+        if (keyspace.memory().usedBytes() < MIN_BYTES) {
+            return to;
+        }
+        ahead.parse(buffer, from, to);
+        int next = prefetch(client, ahead, 0);
+        int position = next == ahead.size() && !ahead.isFull() ? to : ahead.end(next - 1);
+        ahead.clear();
+        forgetHashes();
+        return position;
+    }
 
-/// Prefetches the keys of the batch's requests from index `first` on. Lookups of these keys reuse their hashes, so
-/// the batch's buffer must not change until [#forgetHashes].
-///
-/// @return the index of the first request that was not examined
-public int prefetch(Client client, RequestBatch batch, int first) {
-if (keyspace.memory().usedBytes() < MIN_BYTES) { return batch.size(); }
-int next = first;
-while (keys.size() < KEYS_PER_BATCH && next < batch.size()) { request = batch.request(next++); noteKeys(); }
-keys.run(keyspace.database(client.database()), batch.buffer());
-return next;
-}
+    /// Prefetches the keys of the batch's requests from index `first` on. Lookups of these keys reuse their hashes, so
+    /// the batch's buffer must not change until [#forgetHashes].
+    ///
+    /// @return the index of the first request that was not examined
+    public int prefetch(Client client, RequestBatch batch, int first) {
+        if (keyspace.memory().usedBytes() < MIN_BYTES) {
+            return batch.size();
+        }
+        int next = first;
+        while (keys.size() < KEYS_PER_BATCH && next < batch.size()) {
+            request = batch.request(next++);
+            noteKeys();
+        }
+        keys.run(keyspace.database(client.database()), batch.buffer());
+        return next;
+    }
 
-public void forgetHashes() { keyspace.hashCache().clear(); }
+    public void forgetHashes() {
+        keyspace.hashCache().clear();
+    }
 
     private void noteKeys() {
         Command command = commands.find(request);

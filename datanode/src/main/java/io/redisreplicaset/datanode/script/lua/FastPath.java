@@ -10,16 +10,18 @@ import io.redisreplicaset.datanode.script.lua.Frame.Running;
 /// rarely use them. Measure any change with `config/bench/scripts`.
 final class FastPath {
 
-
     /// A bit for each opcode at which entering the loop pays. Most moves and calls prepare or call a library
     /// function, so they are not included.
-    private static final long ENTRY_OPCODES = bits(Op.ADD, Op.MODULO) | bits(Op.JUMP_UNLESS_EQUAL, Op.JUMP_UNLESS_AT_MOST) | 1L << Op.NEXT_FOR | 1L << Op.GET_CAPTURED
+    private static final long ENTRY_OPCODES = bits(Op.ADD, Op.MODULO)
+            | bits(Op.JUMP_UNLESS_EQUAL, Op.JUMP_UNLESS_AT_MOST)
+            | 1L << Op.NEXT_FOR
+            | 1L << Op.GET_CAPTURED
             | 1L << Op.RETURN;
 
     /// Loop iterations are reported in groups of this size, for the check for a timeout.
-private static final int MAX_ITERATIONS = 32;
+    private static final int MAX_ITERATIONS = 32;
 
-private FastPath() {}
+    private FastPath() {}
 
     private static long bits(int first, int last) {
         return (2L << last) - (1L << first);
@@ -30,71 +32,93 @@ private FastPath() {}
         return (ENTRY_OPCODES >>> op & 1) != 0;
     }
 
-/// Executes instructions until it meets one that it cannot handle.
-///
-/// @return the top frame, whose program counter is at that instruction
-static Running run(LuaVm machine, Running first) {
-Running frame = first;
-while (true) {
-int iterations = runNumeric(frame);
-if (iterations > 0) { machine.meter().steps(iterations); continue; }
+    /// Executes instructions until it meets one that it cannot handle.
+    ///
+    /// @return the top frame, whose program counter is at that instruction
+    static Running run(LuaVm machine, Running first) {
+        Running frame = first;
+        while (true) {
+            int iterations = runNumeric(frame);
+            if (iterations > 0) {
+                machine.meter().steps(iterations);
+                continue;
+            }
 
-int[] code = frame.prototype.code();
-int at = frame.at;
-int op = code[at]; int a = code[at + 1]; int b = code[at + 2];
-if (op == Op.MOVE) { frame.move(a, b); frame.at = at + Prototype.STRIDE;
-} else if (op == Op.GET_CAPTURED) { frame.set(a, frame.upvalues[b].get()); frame.at = at + Prototype.STRIDE;
-} else if (op == Op.CALL && frame.value(a) instanceof Closure closure) { frame = machine.begin(closure, frame, a + 1, b);
-} else if (op == Op.RETURN && frame.below instanceof Running caller) { caller.receive(frame, a, b); machine.pop(frame); frame = caller;
-} else { return frame; }
-}
-}
+            int[] code = frame.prototype.code();
+            int at = frame.at;
+            int op = code[at];
+            int a = code[at + 1];
+            int b = code[at + 2];
+            if (op == Op.MOVE) {
+                frame.move(a, b);
+                frame.at = at + Prototype.STRIDE;
+            } else if (op == Op.GET_CAPTURED) {
+                frame.set(a, frame.upvalues[b].get());
+                frame.at = at + Prototype.STRIDE;
+            } else if (op == Op.CALL && frame.value(a) instanceof Closure closure) {
+                frame = machine.begin(closure, frame, a + 1, b);
+            } else if (op == Op.RETURN && frame.below instanceof Running caller) {
+                caller.receive(frame, a, b);
+                machine.pop(frame);
+                frame = caller;
+            } else {
+                return frame;
+            }
+        }
+    }
 
-/// Executes instructions on numbers. The loop is kept small, so that its variables stay in CPU registers.
-///
-/// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks.
-///
-/// @return the number of `for` iterations that have ended
-private static int runNumeric(Running frame) {
-int[] code = frame.prototype.code(); double[] constants = frame.prototype.numbers(); double[] numbers = frame.numbers;
-int at = frame.at;
-int iterations = 0;
-while (true) {
-int op = code[at]; int a = code[at + 1]; int b = code[at + 2]; int c = code[at + 3];
-if (op >= Op.ADD && op <= Op.MODULO) {
-                    double left = b >= 0 ? numbers[b] : constants[~b];
-                    double right = c >= 0 ? numbers[c] : constants[~c];
-                    double result = switch (op) {
-                        case Op.ADD -> left + right;
-                        case Op.SUBTRACT -> left - right;
-                        case Op.MULTIPLY -> left * right;
-                        case Op.DIVIDE -> left / right;
-                        default -> left - Math.floor(left / right) * right;
-                    };
-                    if (Double.isNaN(result)) {
-                        break;
-                    }
-                    frame.set(a, result);
-at += Prototype.STRIDE;
-                } else if (op >= Op.JUMP_UNLESS_EQUAL && op <= Op.JUMP_UNLESS_AT_MOST) {
-                    double left = b >= 0 ? numbers[b] : constants[~b];
-                    double right = c >= 0 ? numbers[c] : constants[~c];
-                    if (Double.isNaN(left - right)) {
-                        break;
-                    }
-                    boolean holds = switch (op) {
-                        case Op.JUMP_UNLESS_EQUAL -> left == right;
-                        case Op.JUMP_UNLESS_UNEQUAL -> left != right;
-                        case Op.JUMP_UNLESS_LESS -> left < right;
-                        default -> left <= right;
-                    };
-                    at = holds ? at + Prototype.STRIDE : a;
-                } else if (op == Op.NEXT_FOR && iterations < MAX_ITERATIONS) {
-iterations++;
-at = frame.enterIteration(a, numbers[a] + numbers[a + 2]) ? b : at + Prototype.STRIDE;
-} else { break; }
-}
-frame.at = at;
-return iterations;
-}
+    /// Executes instructions on numbers. The loop is kept small, so that its variables stay in CPU registers.
+    ///
+    /// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks.
+    ///
+    /// @return the number of `for` iterations that have ended
+    private static int runNumeric(Running frame) {
+        int[] code = frame.prototype.code();
+        double[] constants = frame.prototype.numbers();
+        double[] numbers = frame.numbers;
+        int at = frame.at;
+        int iterations = 0;
+        while (true) {
+            int op = code[at];
+            int a = code[at + 1];
+            int b = code[at + 2];
+            int c = code[at + 3];
+            if (op >= Op.ADD && op <= Op.MODULO) {
+                double left = b >= 0 ? numbers[b] : constants[~b];
+                double right = c >= 0 ? numbers[c] : constants[~c];
+                double result = switch (op) {
+                    case Op.ADD -> left + right;
+                    case Op.SUBTRACT -> left - right;
+                    case Op.MULTIPLY -> left * right;
+                    case Op.DIVIDE -> left / right;
+                    default -> left - Math.floor(left / right) * right;
+                };
+                if (Double.isNaN(result)) {
+                    break;
+                }
+                frame.set(a, result);
+                at += Prototype.STRIDE;
+            } else if (op >= Op.JUMP_UNLESS_EQUAL && op <= Op.JUMP_UNLESS_AT_MOST) {
+                double left = b >= 0 ? numbers[b] : constants[~b];
+                double right = c >= 0 ? numbers[c] : constants[~c];
+                if (Double.isNaN(left - right)) {
+                    break;
+                }
+                boolean holds = switch (op) {
+                    case Op.JUMP_UNLESS_EQUAL -> left == right;
+                    case Op.JUMP_UNLESS_UNEQUAL -> left != right;
+                    case Op.JUMP_UNLESS_LESS -> left < right;
+                    default -> left <= right;
+                };
+                at = holds ? at + Prototype.STRIDE : a;
+            } else if (op == Op.NEXT_FOR && iterations < MAX_ITERATIONS) {
+                iterations++;
+                at = frame.enterIteration(a, numbers[a] + numbers[a + 2]) ? b : at + Prototype.STRIDE;
+            } else {
+                break;
+            }
+        }
+        frame.at = at;
+        return iterations;
+    }
 }

@@ -15,7 +15,6 @@ import io.redisreplicaset.datanode.command.client.QueryBufferBudget;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.resp.RequestParser;
-import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.transport.ChannelActions;
 import io.redisreplicaset.datanode.transport.ConnectionAddresses;
@@ -34,7 +33,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private final MainEventLoop mainLoop;
     private final RequestParser parser = new RequestParser(this::allocateArgument);
     private final QueryBuffer pending;
-private final RequestRunner runner;
+    private final RequestRunner runner;
     private final OutputBufferLimiter outputGuard;
     private final SessionHandoff handoff;
     private final ReadSwitch readSwitch = new ReadSwitch();
@@ -62,7 +61,7 @@ private final RequestRunner runner;
         this.pending = new QueryBuffer(
                 engine.clients().queryBufferBudget(), mainLoop.queryBufferPool(), parser, this::mayBuffer);
         this.runner = new RequestRunner(engine, mainLoop, parser, this::isClosing);
-this.outputGuard = new OutputBufferLimiter(engine);
+        this.outputGuard = new OutputBufferLimiter(engine);
     }
 
     @Override
@@ -153,8 +152,8 @@ this.outputGuard = new OutputBufferLimiter(engine);
     /// @return the number of bytes consumed
     private int runRequests(Client itsClient, byte[] buffer, int to) {
         int used = runner.run(itsClient, buffer, to);
-handoff.endOfBurst(context, itsClient);
-return used;
+        handoff.endOfBurst(context, itsClient);
+        return used;
     }
 
     private void runPending(Client itsClient) {

@@ -1,73 +1,87 @@
 package io.redisreplicaset.datanode.transport.client;
-import io.redisreplicaset.datanode.resp.RequestBatch;
+
+import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
-import io.redisreplicaset.datanode.resp.RequestParser;
-import io.redisreplicaset.datanode.command.client.Client;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestBatch;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.transport.MainEventLoop;
 import java.util.function.BooleanSupplier;
-import io.redisreplicaset.datanode.resp.RespProtocolException;
 
 /// Parses a client's input and has the engine run the requests, until the input ends or the client has to wait.
 ///
 /// Most requests are parsed in a [RequestBatch]. The others go through the connection's [RequestParser].
 final class RequestRunner {
-private final Engine engine;
-private final MainEventLoop mainLoop;
-private final RequestParser parser;
-private final BooleanSupplier isClosing;
+    private final Engine engine;
+    private final MainEventLoop mainLoop;
+    private final RequestParser parser;
+    private final BooleanSupplier isClosing;
 
-/// The buffer position of the next request.
-private int at;
+    /// The buffer position of the next request.
+    private int at;
 
-RequestRunner(Engine engine, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
-this.engine = engine; this.mainLoop = mainLoop; this.parser = parser; this.isClosing = isClosing; }
+    RequestRunner(Engine engine, MainEventLoop mainLoop, RequestParser parser, BooleanSupplier isClosing) {
+        this.engine = engine;
+        this.mainLoop = mainLoop;
+        this.parser = parser;
+        this.isClosing = isClosing;
+    }
 
-/// Runs the requests in `buffer[0, to)`.
-///
-/// @return the number of bytes consumed
-int run(Client client, byte[] buffer, int to) {
-engine.beginBurst(client);
-RequestBatch batch = mainLoop.borrowBatch();
-at = 0;
-try {
-boolean goesOn = true;
-while (goesOn && at < to) {
-boolean isBatched = client.isAuthenticated() && parser.parsedBytes() == 0 && batch.parse(buffer, at, to);
-goesOn = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to);
-}
-} catch (RespProtocolException malformed) {
-engine.protocolError(client, String.valueOf(malformed.getMessage()));
-at = to;
-}
-engine.prefetcher().forgetHashes();
-mainLoop.returnBatch(batch);
-engine.endBurst(client);
-parser.releaseRequest();
-return at;
-}
+    /// Runs the requests in `buffer[0, to)`.
+    ///
+    /// @return the number of bytes consumed
+    int run(Client client, byte[] buffer, int to) {
+        engine.beginBurst(client);
+        RequestBatch batch = mainLoop.borrowBatch();
+        at = 0;
+        try {
+            boolean goesOn = true;
+            while (goesOn && at < to) {
+                boolean isBatched =
+                        client.isAuthenticated() && parser.parsedBytes() == 0 && batch.parse(buffer, at, to);
+                goesOn = isBatched ? runBatch(client, batch) : parseAndRun(client, buffer, to);
+            }
+        } catch (RespProtocolException malformed) {
+            engine.protocolError(client, String.valueOf(malformed.getMessage()));
+            at = to;
+        }
+        engine.prefetcher().forgetHashes();
+        mainLoop.returnBatch(batch);
+        engine.endBurst(client);
+        parser.releaseRequest();
+        return at;
+    }
 
-/// Stops early if RESET logs the client out, because its next request is then subject to lower limits.
-private boolean runBatch(Client client, RequestBatch batch) {
-int prefetched = 0;
-for (int index = 0; index < batch.size() && client.isAuthenticated(); index++) {
-if (index == prefetched) { prefetched = engine.prefetcher().prefetch(client, batch, index); }
-at = batch.end(index);
-if (!execute(client, batch.request(index))) { return false; }
-}
-return true;
-}
+    /// Stops early if RESET logs the client out, because its next request is then subject to lower limits.
+    private boolean runBatch(Client client, RequestBatch batch) {
+        int prefetched = 0;
+        for (int index = 0; index < batch.size() && client.isAuthenticated(); index++) {
+            if (index == prefetched) {
+                prefetched = engine.prefetcher().prefetch(client, batch, index);
+            }
+            at = batch.end(index);
+            if (!execute(client, batch.request(index))) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-private boolean parseAndRun(Client client, byte[] buffer, int to) {
-parser.limits(engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
-if (!parser.parse(buffer, at, to)) { return false; }
-at += parser.consumed();
-boolean goesOn = execute(client, parser.request());
-parser.releaseRequest();
-return goesOn;
-}
+    private boolean parseAndRun(Client client, byte[] buffer, int to) {
+        parser.limits(engine.settings().getLong(Directives.PROTO_MAX_BULK_BYTES), client.isAuthenticated());
+        if (!parser.parse(buffer, at, to)) {
+            return false;
+        }
+        at += parser.consumed();
+        boolean goesOn = execute(client, parser.request());
+        parser.releaseRequest();
+        return goesOn;
+    }
 
-/// Returns whether the client's next request may run.
-private boolean execute(Client client, Request request) { return engine.run(client, request) && !isClosing.getAsBoolean(); }
+    /// Returns whether the client's next request may run.
+    private boolean execute(Client client, Request request) {
+        return engine.run(client, request) && !isClosing.getAsBoolean();
+    }
 }
