@@ -40,6 +40,7 @@ public final class KeyHashCache {
     }
 
     /// Returns the key's cached hash, or computes it.
+    @SuppressWarnings("ReferenceEquality") // an offset has a meaning only within the same array
     int hash(byte[] key, int offset, int length) {
         if (key == buffer) {
             while (next < count && offsets[next] < offset) {

@@ -98,7 +98,8 @@ final class SlotImport implements WriteObserver {
         chunk.position(Math.min(chunk.limit(), from + PIECE_BYTES));
         engine.beginUpstreamBurst();
         try {
-            reader.take(chunk.array(), from, chunk.position(), new CommandApplier());
+            int base = chunk.arrayOffset();
+            reader.take(chunk.array(), base + from, base + chunk.position(), new CommandApplier());
         } catch (RespProtocolException invalid) {
             fail("the target received invalid data: " + invalid.getMessage());
         }

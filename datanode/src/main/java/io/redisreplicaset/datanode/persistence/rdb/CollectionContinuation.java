@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// The unwritten remainder of a collection. Long elements are written in chunks, like long strings, so a snapshot needs
 /// little heap regardless of the data.
 abstract class CollectionContinuation implements ValueContinuation {
-    private static final Consumer<RdbOutput> NOTHING = _ -> {};
-
     private @Nullable ValueContinuation longString;
-    private Consumer<RdbOutput> afterLongString = NOTHING;
+    private Consumer<RdbOutput> afterLongString = _ -> {};
 
     /// Writes the next element or other item of the value.
     ///
@@ -49,7 +47,7 @@ abstract class CollectionContinuation implements ValueContinuation {
             return true;
         }
         longString = rest;
-        afterLongString = NOTHING;
+        afterLongString = _ -> {};
         return false;
     }
 
