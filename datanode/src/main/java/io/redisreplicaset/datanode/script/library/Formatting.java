@@ -168,6 +168,9 @@ final class Formatting {
             case 'e', 'E' -> NumberText.scientific(number, decimals);
             default -> NumberText.general(number, decimals, has('#'));
         };
+        if (has('#') && !text.contains(".")) {
+            text = text.replaceFirst("\\d+", "$0.");
+        }
         String cased = Character.isUpperCase(kind) ? text.toUpperCase(Locale.ROOT) : text;
         boolean isNegative = cased.startsWith("-");
         String sign = isNegative ? "-" : plus();
