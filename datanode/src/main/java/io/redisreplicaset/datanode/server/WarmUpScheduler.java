@@ -100,10 +100,12 @@ final class WarmUpScheduler implements EventLoopTask, InfoSource {
         return settings.get(Directives.JIT_WARM_UP).equals(mode);
     }
 
+    private boolean isWanted() {
+        return hasMode("yes") || (hasMode("auto") && ports.isReplica().getAsBoolean());
+    }
+
     private boolean isEligible(long minFreeBytes) {
-        boolean isWanted =
-                hasMode("yes") || (hasMode("auto") && ports.isReplica().getAsBoolean());
-        return isWanted && ports.freeBytes().getAsLong() >= minFreeBytes;
+        return isWanted() && ports.freeBytes().getAsLong() >= minFreeBytes;
     }
 
     private void start(double cores) {
@@ -121,11 +123,21 @@ final class WarmUpScheduler implements EventLoopTask, InfoSource {
             case RUNNING -> {}
             case SUCCESS -> end(State.DONE, "finished");
             case FAILED -> end(State.FAILED, "failed, which does not affect the data: " + running.exceptionNow());
-            case CANCELLED ->
-                end(
-                        starts < MAX_STARTS ? State.PENDING : State.FAILED,
-                        "cancelled: the role or jit-warm-up changed, or memory is short");
+            case CANCELLED -> {
+                if (starts < MAX_STARTS) {
+                    end(State.PENDING, "cancelled: " + cancellationCause());
+                } else {
+                    end(State.FAILED, "cancelled: " + cancellationCause() + ". It will not run again until a restart");
+                }
+            }
         }
+    }
+
+    private String cancellationCause() {
+        if (isWanted()) {
+            return "memory is short";
+        }
+        return hasMode("no") ? "jit-warm-up is no" : "this data node is a master";
     }
 
     private void end(State next, String outcome) {

@@ -46,6 +46,7 @@ final class WarmUpSchedulerTest {
         isReplica = false;
         advance(1);
         assertThat(runs.getFirst()).isCancelled();
+        assertThat(log.getLast()).contains("is a master");
         advance(AUTO_DELAY_NANOS);
         isReplica = true;
         advance(AUTO_DELAY_NANOS - 1);
@@ -72,6 +73,7 @@ final class WarmUpSchedulerTest {
         advance(1);
         advance(AUTO_DELAY_NANOS);
         assertThat(runs).hasSize(1).allMatch(Future::isCancelled);
+        assertThat(log.getLast()).contains("jit-warm-up is no");
     }
 
     @Test
@@ -86,6 +88,7 @@ final class WarmUpSchedulerTest {
             advance(1);
         }
         assertThat(runs).hasSize(MAX_STARTS).allMatch(Future::isCancelled);
+        assertThat(log.getLast()).contains("memory is short", "until a restart");
     }
 
     @Test
