@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -204,7 +205,9 @@ final class SnapshotProtocolIT {
                     .call();
             assertThat(isCompiled).as("%s", diagnostics).isTrue();
         }
-        URL[] path = {classes.toUri().toURL()};
+        URL netty =
+                PlatformDependent.class.getProtectionDomain().getCodeSource().getLocation();
+        URL[] path = {classes.toUri().toURL(), netty};
         Class<?> trial = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())
                 .loadClass(PACKAGE.replace('/', '.') + ".ProtocolTrial");
         Method run = trial.getDeclaredMethod("run", String.class, long.class);
