@@ -3,6 +3,7 @@
 import binascii
 import functools
 import itertools
+import time
 from collections.abc import Sequence
 from typing import Any
 
@@ -55,6 +56,7 @@ class ClusterClient:
         self.routes: dict[str, Address] = {}
         self.links: dict[Address, Connection] = {}
         self.redirects = 0
+        self.redirected_at = 0.0
 
     def call(self, command: str, key: str, *arguments: object) -> Any:
         for _ in range(MAX_REDIRECTS):
@@ -68,4 +70,5 @@ class ClusterClient:
                 break
             self.routes[key] = parse_address(str(reply).split()[2])
             self.redirects += 1
+            self.redirected_at = time.monotonic()
         raise reply
