@@ -136,7 +136,7 @@ bench-large-keys: build ## Measure how long COPY and DUMP of a large collection 
 	@config/bench/large-keys $(ARGS)
 
 .PHONY: bench-failover
-bench-failover: build ## Measure the failover against Sentinel, in the same run.
+bench-failover: build ## Measure the failover against Valkey 9.1 and Redis 8.8 with Sentinel, in the same run.
 	@config/bench/failover $(ARGS)
 
 .PHONY: bench-busy
@@ -148,7 +148,7 @@ bench-memory: build ## Measure data nodes under memory limits against Valkey, as
 	@config/bench/memory $(ARGS)
 
 .PHONY: bench-sentinel
-bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers, and 100 masters (ARGS=--help: options).
+bench-sentinel: build ## Measure our Sentinel against those of Valkey 9.1 and Redis 8.8: failovers, and 100 masters (ARGS=--help: options).
 	@config/bench/sentinel $(ARGS)
 
 .PHONY: bench-sets

@@ -20,6 +20,11 @@ def current() -> dict[str, str]:
     return programs
 
 
+def sentinel_of(server: str) -> str:
+    """Returns the Sentinel that is installed with a server, such as `valkey-sentinel` for `valkey-server`."""
+    return server.removesuffix("server") + "sentinel"
+
+
 def chosen(programs: Sequence[str] | None) -> dict[str, str]:
     """Returns the programs of a `--peers` option by name, or the current peers if it was not given."""
     return {program: program for program in programs} if programs else current()

@@ -137,7 +137,7 @@ class Recipe(Watched):
 
     def __init__(self, sentinels="ours", servers="ours", moves_ports=True):
         self.title = f"Sentinels: {sentinels}, servers: {servers}"
-        self.sentinel, self.server = SENTINELS[sentinels], SERVERS[servers]
+        self.sentinel, self.server = SENTINELS.get(sentinels, sentinels), SERVERS.get(servers, servers)
         self.ports = free_ports(6) if moves_ports else self.PORTS
         self.server_ports, self.sentinel_ports = self.ports[:3], self.ports[3:]
 
