@@ -28,13 +28,16 @@ public interface DataReader {
 
     /// Whether the bytes at position `at` equal the given array range.
     default boolean hasBytes(long at, byte[] bytes, int offset, int length) {
-        int i = 0;
-        for (; i <= length - Long.BYTES; i += Long.BYTES) {
-            if (getLong(at + i) != LittleEndian.getLong(bytes, offset + i)) {
-                return false;
+        // Compare from the end, where names such as `user:17` usually differ. The last word read may overlap others.
+        if (length >= Long.BYTES) {
+            for (int i = length - Long.BYTES; i > 0; i -= Long.BYTES) {
+                if (getLong(at + i) != LittleEndian.getLong(bytes, offset + i)) {
+                    return false;
+                }
             }
+            return getLong(at) == LittleEndian.getLong(bytes, offset);
         }
-        for (; i < length; i++) {
+        for (int i = length - 1; i >= 0; i--) {
             if (getByte(at + i) != bytes[offset + i]) {
                 return false;
             }

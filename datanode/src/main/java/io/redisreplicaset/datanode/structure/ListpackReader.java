@@ -16,6 +16,9 @@ public class ListpackReader {
 
     private static final int COUNT = 4;
 
+    /// The header and backlen of a 7-bit integer or a string of up to 63 bytes, one byte each.
+    private static final int SMALL_OVERHEAD = 2;
+
     private final DataReader data;
     long start;
 
@@ -90,7 +93,15 @@ public class ListpackReader {
 
     /// The offset just past the element at `at`.
     int after(int at) {
-        int length = stringStart(at) + contentLength(at);
+        return after(at, unsigned(at));
+    }
+
+    /// @param kind the element's first byte. It is passed around because the JIT cannot merge repeated off-heap reads.
+    private int after(int at, int kind) {
+        if (kind < ListpackEntry.SMALL_NUMBER) {
+            return at + SMALL_OVERHEAD + (kind < ListpackEntry.SMALL_STRING ? 0 : kind & 0x3F);
+        }
+        int length = headerLength(kind) + contentLength(at, kind);
         return at + length + ListpackEntry.backLengthSize(length);
     }
 
@@ -134,7 +145,10 @@ public class ListpackReader {
     // --- element access ---
 
     public boolean isNumber(int at) {
-        int kind = unsigned(at);
+        return isNumberKind(unsigned(at));
+    }
+
+    private static boolean isNumberKind(int kind) {
         return kind < ListpackEntry.SMALL_STRING
                 || (kind >= ListpackEntry.SMALL_NUMBER && kind < ListpackEntry.MIDDLE_STRING)
                 || kind > ListpackEntry.LARGE_STRING;
@@ -142,7 +156,10 @@ public class ListpackReader {
 
     /// The value of an element that is a number.
     public long number(int at) {
-        int kind = unsigned(at);
+        return number(at, unsigned(at));
+    }
+
+    private long number(int at, int kind) {
         if (kind < ListpackEntry.SMALL_STRING) {
             return kind;
         }
@@ -151,17 +168,17 @@ public class ListpackReader {
             return number >= 0x1000 ? number - 0x2000 : number;
         }
         long digits = start + at + 1;
-        return switch (contentLength(at)) {
-            case Short.BYTES -> data.getShort(digits);
-            case Integer.BYTES -> data.getInt(digits);
-            case Long.BYTES -> data.getLong(digits);
-            default -> data.getInt(start + at) >> Byte.SIZE; // 24-bit integer after the encoding byte
+        return switch (kind) {
+            case ListpackEntry.INT16 -> data.getShort(digits);
+            case ListpackEntry.INT24 -> data.getInt(start + at) >> Byte.SIZE; // drops the encoding byte
+            case ListpackEntry.INT32 -> data.getInt(digits);
+            case ListpackEntry.INT64 -> data.getLong(digits);
+            default -> throw invalidKind(kind);
         };
     }
 
     /// The size of the element's header, which precedes its string or integer data.
-    private int stringStart(int at) {
-        int kind = unsigned(at);
+    private static int headerLength(int kind) {
         return kind >= ListpackEntry.MIDDLE_STRING && kind < ListpackEntry.LARGE_STRING
                 ? 2
                 : kind == ListpackEntry.LARGE_STRING ? 5 : 1;
@@ -169,7 +186,10 @@ public class ListpackReader {
 
     /// The size of the element's string or integer data, excluding the header and backlen.
     public int contentLength(int at) {
-        int kind = unsigned(at);
+        return contentLength(at, unsigned(at));
+    }
+
+    private int contentLength(int at, int kind) {
         if (kind < ListpackEntry.SMALL_STRING) {
             return 0;
         }
@@ -188,28 +208,35 @@ public class ListpackReader {
             case ListpackEntry.INT24 -> 3;
             case ListpackEntry.INT32 -> 4;
             case ListpackEntry.INT64 -> 8;
-            default -> throw new IllegalStateException("invalid listpack encoding byte " + kind);
+            default -> throw invalidKind(kind);
         };
+    }
+
+    private static IllegalStateException invalidKind(int kind) {
+        return new IllegalStateException("invalid listpack encoding byte " + kind);
     }
 
     /// The address in [#data] of a string element's bytes.
     public long stringAt(int at) {
-        return start + at + stringStart(at);
+        return start + at + headerLength(unsigned(at));
     }
 
     /// Returns the element as a string, with integers formatted in decimal.
     public byte[] bytes(int at) {
-        if (isNumber(at)) {
-            return DecimalText.bytes(number(at));
+        int kind = unsigned(at);
+        if (isNumberKind(kind)) {
+            return DecimalText.bytes(number(at, kind));
         }
-        byte[] bytes = new byte[contentLength(at)];
-        data.copyOut(stringAt(at), bytes, 0, bytes.length);
+        byte[] bytes = new byte[contentLength(at, kind)];
+        data.copyOut(start + at + headerLength(kind), bytes, 0, bytes.length);
         return bytes;
     }
 
     /// Whether an element is a string of these bytes.
-    private boolean isString(int at, byte[] value, int offset, int length) {
-        return contentLength(at) == length && !isNumber(at) && data.hasBytes(stringAt(at), value, offset, length);
+    private boolean isString(int at, int kind, byte[] value, int offset, int length) {
+        return contentLength(at, kind) == length
+                && !isNumberKind(kind)
+                && data.hasBytes(start + at + headerLength(kind), value, offset, length);
     }
 
     /// Whether the listpack contains this sequence of elements at offset `at`.
@@ -224,15 +251,17 @@ public class ListpackReader {
     public int find(byte[] value, int offset, int length, int from, int skip) {
         boolean wantsNumber = DecimalText.isLong(value, offset, length);
         long wanted = wantsNumber ? DecimalText.parse(value, offset, length) : 0;
-        for (int at = from; at != 0; at = next(at)) {
-            if (wantsNumber ? isNumber(at) && number(at) == wanted : isString(at, value, offset, length)) {
+        int toSkip = 0;
+        int kind;
+        for (int at = from; at != 0 && (kind = unsigned(at)) != ListpackEntry.END; at = after(at, kind)) {
+            if (toSkip > 0) {
+                toSkip--;
+            } else if (wantsNumber
+                    ? isNumberKind(kind) && number(at, kind) == wanted
+                    : isString(at, kind, value, offset, length)) {
                 return at;
-            }
-            for (int i = 0; i < skip && at != 0; i++) {
-                at = next(at);
-            }
-            if (at == 0) {
-                return 0;
+            } else {
+                toSkip = skip;
             }
         }
         return 0;

@@ -58,6 +58,19 @@ final class MemoryTest {
         memory.free(piece.reference);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 7, 8, 9, 15, 16, 17, 24, 31})
+    void a_comparison_notices_each_byte_in_its_range_and_no_other(int length) {
+        long at = memory.at(allocate(length + 2, 1).reference) + 1;
+        byte[] bytes = new byte[length + 2];
+        for (int changed = 0; changed < bytes.length; changed++) {
+            Arrays.fill(bytes, (byte) 1);
+            bytes[changed] = 2;
+
+            assertThat(memory.hasBytes(at, bytes, 1, length)).isEqualTo(changed == 0 || changed > length);
+        }
+    }
+
     private long randomSize() {
         return switch (random.nextInt(100)) {
             case 0 -> random.nextLong(1, 300_000);

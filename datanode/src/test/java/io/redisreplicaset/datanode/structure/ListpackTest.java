@@ -208,6 +208,25 @@ final class ListpackTest {
     }
 
     @Test
+    void finds_an_element_of_each_encoding_behind_all_the_others() {
+        List<String> values = new ArrayList<>(List.of("0", "127", "-4096", "32767", "-8388608", "2147483647"));
+        values.add(Long.toString(Long.MIN_VALUE));
+        for (int length : new int[] {0, 1, 63, 64, 4095, 4096}) {
+            values.add("x".repeat(length));
+        }
+        Listpack listpack = Listpack.create(memory);
+        values.forEach(value -> listpack.append(ascii(value)));
+
+        for (int i = 0; i < values.size(); i++) {
+            byte[] value = ascii(values.get(i));
+            assertThat(listpack.find(value, 0, value.length, listpack.first(), 0))
+                    .isEqualTo(listpack.at(i));
+            assertThat(listpack.find(value, 0, value.length, listpack.first(), 2))
+                    .isEqualTo(i % 3 == 0 ? listpack.at(i) : 0);
+        }
+    }
+
+    @Test
     void splits_joins_and_copies() {
         Listpack listpack = Listpack.create(memory);
         List<String> expected = new ArrayList<>();
