@@ -9,7 +9,6 @@ import io.redisreplicaset.datanode.script.lua.Frame.Running;
 /// inlining limit. The operators are written out, because helper methods are not inlined if the first scripts
 /// rarely use them. Measure any change with `config/bench/scripts`.
 final class FastPath {
-
     /// A bit for each opcode at which entering the loop pays. Most moves and calls prepare or call a library
     /// function, so they are not included.
     private static final long ENTRY_OPCODES = bits(Op.ADD, Op.MODULO)
@@ -17,9 +16,6 @@ final class FastPath {
             | 1L << Op.NEXT_FOR
             | 1L << Op.GET_CAPTURED
             | 1L << Op.RETURN;
-
-    /// Loop iterations are reported in groups of this size, for the check for a timeout.
-    private static final int MAX_ITERATIONS = 32;
 
     private FastPath() {}
 
@@ -34,50 +30,16 @@ final class FastPath {
 
     /// Executes instructions until it meets one that it cannot handle.
     ///
+    /// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks. The program
+    /// counter is a local variable, and is stored in the frame before any call that can fail or kill the script.
+    ///
     /// @return the top frame, whose program counter is at that instruction
     static Running run(LuaVm machine, Running first) {
         Running frame = first;
-        while (true) {
-            int iterations = runNumeric(frame);
-            if (iterations > 0) {
-                machine.meter().steps(iterations);
-                continue;
-            }
-
-            int[] code = frame.prototype.code();
-            int at = frame.at;
-            int op = code[at];
-            int a = code[at + 1];
-            int b = code[at + 2];
-            if (op == Op.MOVE) {
-                frame.move(a, b);
-                frame.at = at + Prototype.STRIDE;
-            } else if (op == Op.GET_CAPTURED) {
-                frame.set(a, frame.upvalues[b].get());
-                frame.at = at + Prototype.STRIDE;
-            } else if (op == Op.CALL && frame.value(a) instanceof Closure closure) {
-                frame = machine.begin(closure, frame, a + 1, b);
-            } else if (op == Op.RETURN && frame.below instanceof Running caller) {
-                caller.receive(frame, a, b);
-                machine.pop(frame);
-                frame = caller;
-            } else {
-                return frame;
-            }
-        }
-    }
-
-    /// Executes instructions on numbers. The loop is kept small, so that its variables stay in CPU registers.
-    ///
-    /// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks.
-    ///
-    /// @return the number of `for` iterations that have ended
-    private static int runNumeric(Running frame) {
         int[] code = frame.prototype.code();
         double[] constants = frame.prototype.numbers();
         double[] numbers = frame.numbers;
         int at = frame.at;
-        int iterations = 0;
         while (true) {
             int op = code[at];
             int a = code[at + 1];
@@ -96,7 +58,9 @@ final class FastPath {
                 if (Double.isNaN(result)) {
                     break;
                 }
-                frame.set(a, result);
+                // Not `frame.set`, which would load the array again and make the loop a fifth slower.
+                numbers[a] = result;
+                frame.dropBoxed(a);
                 at += Prototype.STRIDE;
             } else if (op >= Op.JUMP_UNLESS_EQUAL && op <= Op.JUMP_UNLESS_AT_MOST) {
                 double left = b >= 0 ? numbers[b] : constants[~b];
@@ -111,14 +75,34 @@ final class FastPath {
                     default -> left <= right;
                 };
                 at = holds ? at + Prototype.STRIDE : a;
-            } else if (op == Op.NEXT_FOR && iterations < MAX_ITERATIONS) {
-                iterations++;
+            } else if (op == Op.NEXT_FOR) {
+                frame.at = at;
+                machine.meter().step();
                 at = frame.enterIteration(a, numbers[a] + numbers[a + 2]) ? b : at + Prototype.STRIDE;
+            } else if (op == Op.GET_CAPTURED) {
+                frame.set(a, frame.upvalues[b].get());
+                at += Prototype.STRIDE;
+            } else if (op == Op.MOVE) {
+                frame.move(a, b);
+                at += Prototype.STRIDE;
             } else {
-                break;
+                frame.at = at;
+                if (op == Op.CALL && frame.value(a) instanceof Closure closure) {
+                    frame = machine.begin(closure, frame, a + 1, b);
+                } else if (op == Op.RETURN && frame.below instanceof Running caller) {
+                    caller.receive(frame, a, b);
+                    machine.pop(frame);
+                    frame = caller;
+                } else {
+                    return frame;
+                }
+                code = frame.prototype.code();
+                constants = frame.prototype.numbers();
+                numbers = frame.numbers;
+                at = frame.at;
             }
         }
         frame.at = at;
-        return iterations;
+        return frame;
     }
 }

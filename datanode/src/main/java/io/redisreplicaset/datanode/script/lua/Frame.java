@@ -128,7 +128,8 @@ abstract sealed class Frame {
             dropBoxed(register);
         }
 
-        private void dropBoxed(int register) {
+        /// Must follow a direct store to [#numbers].
+        void dropBoxed(int register) {
             // Storing a reference, even null, costs a GC write barrier.
             if (boxed[register] != null) {
                 boxed[register] = null;
