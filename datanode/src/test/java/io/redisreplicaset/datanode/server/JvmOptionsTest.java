@@ -1,0 +1,34 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+final class JvmOptionsTest {
+    private static final String DONT_INLINE = "-XX:CompileCommand=dontinline,";
+
+    static List<String> methodPatterns() throws IOException {
+        return Files.readAllLines(Path.of("src/main/dist/lib/jvm.options")).stream()
+                .filter(line -> line.startsWith(DONT_INLINE))
+                .map(line -> line.substring(DONT_INLINE.length()))
+                .toList();
+    }
+
+    /// The JVM silently ignores a pattern that matches nothing, for example after a rename.
+    @ParameterizedTest
+    @MethodSource("methodPatterns")
+    void each_compile_command_names_an_existing_method(String pattern) throws ClassNotFoundException {
+        String[] classAndMethod = pattern.split("::", -1);
+        Class<?> type = Class.forName(classAndMethod[0], false, getClass().getClassLoader());
+
+        assertThat(type.getDeclaredMethods())
+                .extracting(Method::getName)
+                .anyMatch(name -> classAndMethod[1].equals("*") || classAndMethod[1].equals(name));
+    }
+}
