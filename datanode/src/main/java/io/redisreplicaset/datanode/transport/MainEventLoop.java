@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// The event loop of the main thread, which owns the data.
@@ -32,13 +33,19 @@ public final class MainEventLoop {
     /// The event loop's maximum sleep, even if no work is due.
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /// How long to busy-poll before sleeping. A sleep and wakeup cost about 10 microseconds of CPU, half of it on the
+    /// sender, so polling is cheaper if requests arrive more often.
+    private static final long BUSY_POLL_NANOS = 20_000;
+
     private final ManualIoEventLoop loop;
     private final TransportKind kind;
     private final TlsPolicy encryption;
     private final MainThreadQueue inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final ReplyBatch replies = new ReplyBatch();
-    private final BusyPollPolicy busyPollPolicy = new BusyPollPolicy();
+    private final PollBackoff busyPollBackoff = new PollBackoff();
+    private final PollBackoff pauseBackoff = new PollBackoff();
+    private final ReadCoalescing readCoalescing = new ReadCoalescing();
     private final QueryBufferPool queryBufferPool = new QueryBufferPool();
     private final PrewarmedConnections spareUpstream = new PrewarmedConnections(this);
     private final List<Unflushed> unflushed = new ArrayList<>();
@@ -136,6 +143,10 @@ public final class MainEventLoop {
         return replies;
     }
 
+    public ReadCoalescing readCoalescing() {
+        return readCoalescing;
+    }
+
     public QueryBufferPool queryBufferPool() {
         return queryBufferPool;
     }
@@ -160,7 +171,8 @@ public final class MainEventLoop {
     public void run(Engine engine) {
         engine.onScriptYield(this::serve);
         while (!isStopping) {
-            runReady(engine.maySleepNanos());
+            boolean coalesces = readCoalescing.endIteration(engine.stats().commandsProcessed);
+            runReady(engine.maySleepNanos(), coalesces);
             replies.flush();
             inbox.runBatch();
             endOfIteration(engine);
@@ -177,30 +189,49 @@ public final class MainEventLoop {
         replies.flush();
     }
 
-    private void runReady(long maySleepNanos) {
+    private void runReady(long maySleepNanos, boolean coalesces) {
         if (maySleepNanos <= 0) {
             // Poll without blocking. Netty's `run(0)` would block until an event arrives.
             loop.runNow();
-        } else if (maySleepNanos < BusyPollPolicy.NANOS || !busyPoll()) {
+        } else if (maySleepNanos < BUSY_POLL_NANOS || !(coalesces ? pauseAndPoll() : busyPoll())) {
             loop.run(Math.min(MAX_SLEEP_NANOS, maySleepNanos));
         }
+    }
+
+    /// Lets requests accumulate if none is waiting, and returns whether any event was found and processed.
+    private boolean pauseAndPoll() {
+        if (loop.runNow() > 0) {
+            return true;
+        }
+        if (!pauseBackoff.isWorthTrying()) {
+            return false;
+        }
+        LockSupport.parkNanos(ReadCoalescing.PAUSE_NANOS);
+        int events = loop.runNow();
+        // A pause pays only if it saves a wakeup, so one event is not enough.
+        if (events > 1) {
+            pauseBackoff.recordHit();
+        } else {
+            pauseBackoff.recordMiss();
+        }
+        return events > 0;
     }
 
     /// Polls briefly without sleeping, and returns whether any event was found and processed.
     private boolean busyPoll() {
         // Never busy-poll with io_uring. It reports completed writes as events, which would be mistaken for new
         // requests.
-        if (kind.defersWrites() || !busyPollPolicy.isWorthTrying()) {
+        if (kind.defersWrites() || !busyPollBackoff.isWorthTrying()) {
             return false;
         }
-        long end = clock.nanos() + BusyPollPolicy.NANOS;
+        long end = clock.nanos() + BUSY_POLL_NANOS;
         while (loop.runNow() == 0) {
             if (clock.nanos() - end >= 0) {
-                busyPollPolicy.recordMiss();
+                busyPollBackoff.recordMiss();
                 return false;
             }
         }
-        busyPollPolicy.recordHit();
+        busyPollBackoff.recordHit();
         return true;
     }
 

@@ -12,7 +12,8 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [MainEventLoop], `BusyPollPolicy` | the main event loop; when it busy-polls before sleeping |
+/// | [MainEventLoop], `PollBackoff` | the main event loop; when it polls before sleeping |
+/// | [ReadCoalescing] | when the loop pauses so that requests accumulate |
 /// | [IoThreads], [MainThreadQueue] | `io-threads`; their queue |
 /// | [TlsPolicy], `Handshakes` | which connections use TLS; starts and limits handshakes |
 /// | [TlsDetectionHandler] | detects TLS or plaintext, and delays the session until the handshake is done |

@@ -43,6 +43,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private @Nullable Client client;
     private @Nullable Runnable afterFlush;
 
+    private long lastRead;
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isInBatch;
@@ -130,6 +131,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             flush();
         } else {
             isInBatch = true;
+            lastRead = mainLoop.readCoalescing().recordRead(lastRead);
             mainLoop.replies().add(this, pendingBytes());
         }
     }

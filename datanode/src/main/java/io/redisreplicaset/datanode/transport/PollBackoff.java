@@ -1,21 +1,18 @@
 package io.redisreplicaset.datanode.transport;
 
-/// Decides whether the event loop busy-polls briefly before it sleeps. A sleep and wakeup cost about 10 microseconds of
-/// CPU, half of it on the sender, so polling is cheaper if requests arrive more often. Unsuccessful polls back off
-/// exponentially, so an idle node uses almost no CPU.
-final class BusyPollPolicy {
-    static final long NANOS = 20_000;
-
-    /// When busy-polling keeps finding no requests, the event loop skips it up to this many times before trying again.
+/// Decides whether the event loop polls for requests before it sleeps. Unsuccessful polls back off exponentially, so an
+/// idle node uses almost no CPU.
+final class PollBackoff {
+    /// When polling keeps finding no requests, the event loop skips it up to this many times before trying again.
     private static final int MAX_SKIPPED_POLLS = 64;
 
-    /// The number of unsuccessful busy-polls tolerated before backoff starts.
+    /// The number of unsuccessful polls tolerated before backoff starts.
     private static final int TOLERATED_MISSES = 2;
 
     private int misses;
     private int pollsToSkip;
 
-    /// Whether to busy-poll this time. Call it once before each sleep.
+    /// Whether to poll this time. Call it once before each sleep.
     boolean isWorthTrying() {
         if (pollsToSkip > 0) {
             pollsToSkip--;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
-final class BusyPollPolicyTest {
-    private final BusyPollPolicy policy = new BusyPollPolicy();
+final class PollBackoffTest {
+    private final PollBackoff policy = new PollBackoff();
 
     /// @param finds whether busy polling before the sleep with this index finds a request
     private int triesIn(int sleeps, IntPredicate finds) {

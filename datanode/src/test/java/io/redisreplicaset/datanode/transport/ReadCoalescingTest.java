@@ -1,0 +1,72 @@
+package io.redisreplicaset.datanode.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ReadCoalescingTest {
+    private static final int MANY_CLIENTS = 50;
+
+    private final ReadCoalescing coalescing = new ReadCoalescing();
+    private final long[] lastReads = new long[MANY_CLIENTS];
+    private long commands;
+
+    private void read(int client, int pipeline) {
+        lastReads[client] = coalescing.recordRead(lastReads[client]);
+        commands += pipeline;
+    }
+
+    /// Serves each client once, in an iteration of its own, and returns the number of pauses.
+    private int pausesInRound(int clients, int pipeline) {
+        int pauses = 0;
+        for (int client = 0; client < clients; client++) {
+            read(client, pipeline);
+            pauses += coalescing.endIteration(commands) ? 1 : 0;
+        }
+        return pauses;
+    }
+
+    @Test
+    void many_clients_without_a_pipeline_are_coalesced() {
+        pausesInRound(MANY_CLIENTS, 1);
+
+        assertThat(pausesInRound(MANY_CLIENTS, 1)).isEqualTo(MANY_CLIENTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, ReadCoalescing.MIN_READ_DISTANCE - 1})
+    void few_clients_are_never_delayed(int clients) {
+        for (int round = 0; round < 100; round++) {
+            assertThat(pausesInRound(clients, 1)).isZero();
+        }
+    }
+
+    @Test
+    void deep_pipelines_are_never_delayed() {
+        pausesInRound(MANY_CLIENTS, 1);
+
+        assertThat(pausesInRound(MANY_CLIENTS, ReadCoalescing.FULL_BATCH_COMMANDS))
+                .isZero();
+    }
+
+    @Test
+    void no_pause_follows_the_request_of_a_frequent_client_among_many() {
+        pausesInRound(MANY_CLIENTS, 1);
+
+        read(MANY_CLIENTS - 1, 1);
+        read(0, 1);
+        assertThat(coalescing.endIteration(commands)).isFalse();
+
+        read(1, 1);
+        assertThat(coalescing.endIteration(commands)).isTrue();
+    }
+
+    @Test
+    void no_pause_follows_an_iteration_without_reads() {
+        pausesInRound(MANY_CLIENTS, 1);
+
+        assertThat(coalescing.endIteration(commands)).isFalse();
+    }
+}
