@@ -1,6 +1,7 @@
 """The current releases of Valkey and Redis that benchmarks compare the data node with."""
 
 import os
+import shutil
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -21,10 +22,22 @@ def current() -> dict[str, str]:
 
 
 def sentinel_of(server: str) -> str:
-    """Returns the Sentinel that is installed with a server, such as `valkey-sentinel` for `valkey-server`."""
-    return server.removesuffix("server") + "sentinel"
+    """Returns the Sentinel that is installed beside a server, such as `valkey-sentinel`, or exits if there is none."""
+    directory, name = os.path.split(server)
+    sentinel = os.path.join(directory, name.replace("server", "sentinel"))
+    if sentinel == server or not shutil.which(sentinel):
+        sys.exit(f"{server} has no Sentinel: expected redis-sentinel or valkey-sentinel in the same directory")
+    return sentinel
 
 
 def chosen(programs: Sequence[str] | None) -> dict[str, str]:
     """Returns the programs of a `--peers` option by name, or the current peers if it was not given."""
-    return {program: program for program in programs} if programs else current()
+    return {program: absolute_path(program) for program in programs} if programs else current()
+
+
+def absolute_path(program: str) -> str:
+    """Some benchmarks start their servers in another directory."""
+    path = shutil.which(program)
+    if path is None:
+        sys.exit(f"--peers: {program} not found, or not executable")
+    return os.path.abspath(path)
