@@ -24,7 +24,7 @@ final class MathLibrary {
                 .add("atan2", call -> of(call, Math::atan2))
                 .add("fmod", call -> of(call, (a, b) -> a % b))
                 .add("mod", call -> of(call, (a, b) -> a % b))
-                .add("pow", call -> of(call, Math::pow))
+                .add("pow", call -> of(call, LuaNumber::power))
                 .add("frexp", MathLibrary::split)
                 .add("ldexp", call -> of(call, (a, b) -> a * Math.pow(2, (int) LuaNumber.asLong(b))))
                 .add("modf", MathLibrary::splitFraction)

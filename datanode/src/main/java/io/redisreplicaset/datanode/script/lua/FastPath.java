@@ -33,7 +33,7 @@ final class FastPath {
     /// An operand that is not a number reads as NaN, so a test for NaN replaces the type checks. The program
     /// counter is a local variable, and is stored in the frame before any call that can fail or kill the script.
     ///
-    /// @return the top frame, whose program counter is at that instruction
+    /// @return the top frame, whose program counter is at the instruction that is left to the caller
     static Running run(LuaVm machine, Running first) {
         Running frame = first;
         int[] code = frame.prototype.code();

@@ -189,6 +189,8 @@ final class Interpreter {
             }
             frame.set(a + i, number);
         }
-        return frame.enterIteration(a, frame.numbers[a]);
+        // Lua 5.1 subtracts the step and adds it again, which can round the first value.
+        double step = frame.numbers[a + 2];
+        return frame.enterIteration(a, frame.numbers[a] - step + step);
     }
 }

@@ -33,6 +33,11 @@ public final class LuaNumber extends LuaValue {
         return value instanceof LuaNumber number ? number.value : Double.NaN;
     }
 
+    /// C's `pow`. Java's returns NaN for 1 to the power of NaN, and for 1 or -1 to the power of infinity.
+    public static double power(double base, double exponent) {
+        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
+    }
+
     public double value() {
         return value;
     }

@@ -157,7 +157,7 @@ final class Operators {
             case Op.MULTIPLY -> left * right;
             case Op.DIVIDE -> left / right;
             case Op.MODULO -> left - Math.floor(left / right) * right;
-            default -> Math.pow(left, right);
+            default -> LuaNumber.power(left, right);
         };
     }
 

@@ -66,6 +66,22 @@ final class LuaVmTest {
     }
 
     @Test
+    void one_to_any_power_is_one_as_in_c() {
+        assertThat(
+                        run(
+                                "local one,nan,inf=1,0/0,1/0 return one^nan, one^inf, (-one)^inf, math.pow(-one,-inf), (-one)^3"))
+                .isEqualTo("1 1 1 1 -1");
+    }
+
+    @Test
+    void a_for_loop_rounds_its_first_value_as_lua_5_1_does() {
+        assertThat(run("for i=0.1,0.2,3 do return string.format('%.17g',i) end"))
+                .isEqualTo("0.10000000000000009");
+        assertThat(run("for i=0,1,1/0 do return 'entered' end return 'skipped'"))
+                .isEqualTo("skipped");
+    }
+
+    @Test
     void a_reused_frame_shows_nothing_of_the_previous_call() {
         assertThat(run("""
                 local function f(a, b, ...) local c return type(b), type(c), type(arg), select('#', ...) end
