@@ -622,6 +622,12 @@ public final class Engine {
         return nanos;
     }
 
+    /// Whether the next event may be one that a write's reply waits for: an acknowledgement or an fsync on a master,
+    /// the replication stream or a proxied reply on a replica.
+    public boolean isOnCommitPath() {
+        return writePath.replyGate().heldReplies() > 0 || ports.replication().isReplica();
+    }
+
     /// Disconnects all application clients. Internal connections, such as the operator's, stay open.
     ///
     /// A client whose command has not run yet gets `error`. A reply that still waits for acknowledgements is

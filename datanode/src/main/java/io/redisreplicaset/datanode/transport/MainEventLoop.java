@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// The event loop of the main thread, which owns the data.
 ///
 /// ```
-///   run: [ requests of all ready connections ] -> replies -> end-of-iteration tasks -> flush other output -> sleep
+///   run: [ requests of all ready connections ] -> replies -> end-of-iteration tasks -> flush other output -> poll,
+/// sleep
 /// ```
 public final class MainEventLoop {
     /// The size of one socket read: enough for a deep pipeline, and small enough for the CPU cache. A 64 KiB value fits
@@ -33,18 +34,13 @@ public final class MainEventLoop {
     /// The event loop's maximum sleep, even if no work is due.
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// How long to busy-poll before sleeping. A sleep and wakeup cost about 10 microseconds of CPU, half of it on the
-    /// sender, so polling is cheaper if requests arrive more often.
-    private static final long BUSY_POLL_NANOS = 20_000;
-
     private final ManualIoEventLoop loop;
     private final TransportKind kind;
     private final TlsPolicy encryption;
     private final MainThreadQueue inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final ReplyBatch replies = new ReplyBatch();
-    private final PollBackoff busyPollBackoff = new PollBackoff();
-    private final PollBackoff pauseBackoff = new PollBackoff();
+    private final IdlePolling idlePolling;
     private final ReadCoalescing readCoalescing = new ReadCoalescing();
     private final QueryBufferPool queryBufferPool = new QueryBufferPool();
     private final PrewarmedConnections spareUpstream = new PrewarmedConnections(this);
@@ -63,6 +59,7 @@ public final class MainEventLoop {
         this.clock = clock;
         this.iterationEndNanos = clock.nanos();
         this.loop = new ManualIoEventLoop(Thread.currentThread(), kind.handlers());
+        this.idlePolling = new IdlePolling(clock, loop::runNow, LockSupport::parkNanos);
         // Wake the loop with an empty task, since a plain wakeup is lost if the loop is just about to sleep.
         this.inbox = new MainThreadQueue(() -> loop.execute(() -> {}));
     }
@@ -171,8 +168,7 @@ public final class MainEventLoop {
     public void run(Engine engine) {
         engine.onScriptYield(this::serve);
         while (!isStopping) {
-            boolean coalesces = readCoalescing.endIteration(engine.stats().commandsProcessed);
-            runReady(engine.maySleepNanos(), coalesces);
+            runReady(engine);
             replies.flush();
             inbox.runBatch();
             endOfIteration(engine);
@@ -189,50 +185,19 @@ public final class MainEventLoop {
         replies.flush();
     }
 
-    private void runReady(long maySleepNanos, boolean coalesces) {
-        if (maySleepNanos <= 0) {
+    private void runReady(Engine engine) {
+        long nanos = engine.maySleepNanos();
+        boolean mayPause = readCoalescing.beginIteration(engine.stats().commandsProcessed) && !engine.isOnCommitPath();
+        if (nanos <= 0) {
             // Poll without blocking. Netty's `run(0)` would block until an event arrives.
             loop.runNow();
-        } else if (maySleepNanos < BUSY_POLL_NANOS || !(coalesces ? pauseAndPoll() : busyPoll())) {
-            loop.run(Math.min(MAX_SLEEP_NANOS, maySleepNanos));
+            return;
         }
-    }
-
-    /// Lets requests accumulate if none is waiting, and returns whether any event was found and processed.
-    private boolean pauseAndPoll() {
-        if (loop.runNow() > 0) {
-            return true;
+        // Never poll with io_uring. It reports completed writes as events, which would be mistaken for new requests.
+        boolean foundWork = !kind.defersWrites() && idlePolling.run(nanos, mayPause);
+        if (!foundWork) {
+            loop.run(Math.min(MAX_SLEEP_NANOS, nanos));
         }
-        if (!pauseBackoff.isWorthTrying()) {
-            return false;
-        }
-        LockSupport.parkNanos(ReadCoalescing.PAUSE_NANOS);
-        int events = loop.runNow();
-        // A pause pays only if it saves a wakeup, so one event is not enough.
-        if (events > 1) {
-            pauseBackoff.recordHit();
-        } else {
-            pauseBackoff.recordMiss();
-        }
-        return events > 0;
-    }
-
-    /// Polls briefly without sleeping, and returns whether any event was found and processed.
-    private boolean busyPoll() {
-        // Never busy-poll with io_uring. It reports completed writes as events, which would be mistaken for new
-        // requests.
-        if (kind.defersWrites() || !busyPollBackoff.isWorthTrying()) {
-            return false;
-        }
-        long end = clock.nanos() + BUSY_POLL_NANOS;
-        while (loop.runNow() == 0) {
-            if (clock.nanos() - end >= 0) {
-                busyPollBackoff.recordMiss();
-                return false;
-            }
-        }
-        busyPollBackoff.recordHit();
-        return true;
     }
 
     /// Serves other clients while a long script runs, by running the event loop recursively. It must not be called

@@ -1,45 +1,49 @@
 package io.redisreplicaset.datanode.transport;
 
-/// Decides whether the event loop pauses briefly when it runs out of requests, like a network card's interrupt
+/// Decides whether the event loop may pause briefly so that requests accumulate, like a network card's interrupt
 /// coalescing. When many clients each send one request at a time, the loop would otherwise busy-poll or be woken for
-/// almost every request. After a pause it serves several at once.
+/// almost every request.
 ///
-/// A pause adds latency, which limits a client that sends its next request as soon as it has a reply. So the loop
-/// pauses only after serving connections that have each waited for many others.
+/// A pause adds latency, which slows a client that sends its next request as soon as it has a reply. So the loop pauses
+/// only while no connection is *frequent*: read again after only a few others.
 public final class ReadCoalescing {
-    /// The kernel's timer slack adds about 50 microseconds.
-    static final long PAUSE_NANOS = 20_000;
+    /// A connection is frequent if it is read twice within this many reads. A client that takes turns with this many
+    /// others waits several times longer for them than for a pause.
+    static final int FREQUENT_WITHIN_READS = 24;
 
-    /// The minimum number of socket reads between two reads from the same connection.
-    static final int MIN_READ_DISTANCE = 24;
+    /// Pauses resume after this many reads without a frequent connection.
+    static final int CALM_READS = 4;
 
     /// An iteration that has run this many commands is efficient enough.
     static final int FULL_BATCH_COMMANDS = 16;
 
     private long reads;
+    private long lastFrequentRead;
     private long readsBeforeIteration;
     private long commandsBeforeIteration;
-    private boolean servedFrequentClient;
 
-    /// Counts a read from a client connection.
+    /// Counts a read from a client connection. A new connection counts as frequent, because its client may open one for
+    /// each request.
     ///
     /// @param previous the result for the connection's previous read, or 0
     /// @return the number of this read
     public long recordRead(long previous) {
-        servedFrequentClient |= ++reads - previous < MIN_READ_DISTANCE;
+        reads++;
+        if (previous == 0 || reads - previous < FREQUENT_WITHIN_READS) {
+            lastFrequentRead = reads;
+        }
         return reads;
     }
 
-    /// Ends an event-loop iteration, and returns whether to pause before the next one.
+    /// Begins an event-loop iteration, and returns whether it may start with a pause.
     ///
     /// @param commands the number of commands that the data node has processed so far
-    boolean endIteration(long commands) {
-        boolean pauses = reads > readsBeforeIteration
+    boolean beginIteration(long commands) {
+        boolean mayPause = reads > readsBeforeIteration
                 && commands - commandsBeforeIteration < FULL_BATCH_COMMANDS
-                && !servedFrequentClient;
+                && reads - lastFrequentRead >= CALM_READS;
         readsBeforeIteration = reads;
         commandsBeforeIteration = commands;
-        servedFrequentClient = false;
-        return pauses;
+        return mayPause;
     }
 }

@@ -12,8 +12,9 @@
 ///
 /// | file | responsibility |
 /// |---|---|
-/// | [MainEventLoop], `PollBackoff` | the main event loop; when it polls before sleeping |
-/// | [ReadCoalescing] | when the loop pauses so that requests accumulate |
+/// | [MainEventLoop] | the main event loop |
+/// | `IdlePolling`, `PollBackoff` | polls before the loop sleeps; less often if that finds nothing |
+/// | [ReadCoalescing] | when the loop may pause so that requests accumulate |
 /// | [IoThreads], [MainThreadQueue] | `io-threads`; their queue |
 /// | [TlsPolicy], `Handshakes` | which connections use TLS; starts and limits handshakes |
 /// | [TlsDetectionHandler] | detects TLS or plaintext, and delays the session until the handshake is done |

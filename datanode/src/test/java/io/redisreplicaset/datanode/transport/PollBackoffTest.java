@@ -6,18 +6,18 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 final class PollBackoffTest {
-    private final PollBackoff policy = new PollBackoff();
+    private final PollBackoff backoff = new PollBackoff();
 
-    /// @param finds whether busy polling before the sleep with this index finds a request
+    /// @param finds whether polling before the sleep with this index finds a request
     private int triesIn(int sleeps, IntPredicate finds) {
         int tries = 0;
         for (int sleep = 0; sleep < sleeps; sleep++) {
-            if (policy.isWorthTrying()) {
+            if (backoff.isWorthTrying()) {
                 tries++;
                 if (finds.test(sleep)) {
-                    policy.recordHit();
+                    backoff.recordHit();
                 } else {
-                    policy.recordMiss();
+                    backoff.recordMiss();
                 }
             }
         }

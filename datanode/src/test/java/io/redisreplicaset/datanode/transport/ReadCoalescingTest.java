@@ -23,7 +23,7 @@ final class ReadCoalescingTest {
         int pauses = 0;
         for (int client = 0; client < clients; client++) {
             read(client, pipeline);
-            pauses += coalescing.endIteration(commands) ? 1 : 0;
+            pauses += coalescing.beginIteration(commands) ? 1 : 0;
         }
         return pauses;
     }
@@ -31,13 +31,14 @@ final class ReadCoalescingTest {
     @Test
     void many_clients_without_a_pipeline_are_coalesced() {
         pausesInRound(MANY_CLIENTS, 1);
+        pausesInRound(MANY_CLIENTS, 1);
 
         assertThat(pausesInRound(MANY_CLIENTS, 1)).isEqualTo(MANY_CLIENTS);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, ReadCoalescing.MIN_READ_DISTANCE - 1})
-    void few_clients_are_never_delayed(int clients) {
+    @ValueSource(ints = {1, 2, ReadCoalescing.FREQUENT_WITHIN_READS - 1})
+    void few_clients_that_take_turns_are_never_delayed(int clients) {
         for (int round = 0; round < 100; round++) {
             assertThat(pausesInRound(clients, 1)).isZero();
         }
@@ -52,21 +53,32 @@ final class ReadCoalescingTest {
     }
 
     @Test
-    void no_pause_follows_the_request_of_a_frequent_client_among_many() {
+    void a_busy_client_is_not_delayed_by_occasional_ones() {
         pausesInRound(MANY_CLIENTS, 1);
+        for (int occasional = 1; occasional < MANY_CLIENTS; occasional++) {
+            read(0, 1);
+            read(0, 1);
+            assertThat(coalescing.beginIteration(commands)).isFalse();
 
-        read(MANY_CLIENTS - 1, 1);
-        read(0, 1);
-        assertThat(coalescing.endIteration(commands)).isFalse();
+            read(occasional, 1);
+            assertThat(coalescing.beginIteration(commands)).isFalse();
+        }
+    }
 
-        read(1, 1);
-        assertThat(coalescing.endIteration(commands)).isTrue();
+    @Test
+    void a_client_that_connects_for_each_request_is_never_delayed() {
+        for (int request = 0; request < 100; request++) {
+            lastReads[0] = 0;
+
+            assertThat(pausesInRound(1, 1)).isZero();
+        }
     }
 
     @Test
     void no_pause_follows_an_iteration_without_reads() {
         pausesInRound(MANY_CLIENTS, 1);
+        pausesInRound(MANY_CLIENTS, 1);
 
-        assertThat(coalescing.endIteration(commands)).isFalse();
+        assertThat(coalescing.beginIteration(commands)).isFalse();
     }
 }

@@ -43,7 +43,7 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
     private @Nullable Client client;
     private @Nullable Runnable afterFlush;
 
-    private long lastRead;
+    private long lastReadNumber;
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isInBatch;
@@ -131,7 +131,8 @@ public final class ClientSession extends ChannelInboundHandlerAdapter implements
             flush();
         } else {
             isInBatch = true;
-            lastRead = mainLoop.readCoalescing().recordRead(lastRead);
+            // Only these reads can lead to a pause. I/O threads and io_uring batch their reads themselves.
+            lastReadNumber = mainLoop.readCoalescing().recordRead(lastReadNumber);
             mainLoop.replies().add(this, pendingBytes());
         }
     }

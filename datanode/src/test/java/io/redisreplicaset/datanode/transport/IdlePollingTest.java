@@ -1,0 +1,97 @@
+package io.redisreplicaset.datanode.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.port.Clock;
+import org.junit.jupiter.api.Test;
+
+final class IdlePollingTest {
+    private static final long NO_TIMER = 100_000_000;
+    private static final long NANOS_PER_POLL = 1000;
+
+    private final Clock clock = new Clock() {
+        @Override
+        public long unixMillis() {
+            return 0;
+        }
+
+        @Override
+        public long nanos() {
+            return polls * NANOS_PER_POLL;
+        }
+    };
+    private final IdlePolling polling = new IdlePolling(clock, this::poll, _ -> pause());
+
+    private int ready;
+    private int arrivalsPerPause;
+    private int polls;
+    private int pauses;
+
+    private int poll() {
+        polls++;
+        int events = ready;
+        ready = 0;
+        return events;
+    }
+
+    private void pause() {
+        pauses++;
+        ready += arrivalsPerPause;
+    }
+
+    private void runIdle(int times) {
+        for (int i = 0; i < times; i++) {
+            polling.run(NO_TIMER, true);
+        }
+    }
+
+    @Test
+    void a_waiting_request_is_served_without_a_pause() {
+        ready = 1;
+
+        assertThat(polling.run(NO_TIMER, true)).isTrue();
+        assertThat(pauses).isZero();
+    }
+
+    @Test
+    void pauses_continue_while_each_collects_several_requests() {
+        arrivalsPerPause = 2;
+
+        runIdle(1000);
+
+        assertThat(pauses).isEqualTo(1000);
+    }
+
+    @Test
+    void pauses_become_rare_if_each_only_delays_one_request() {
+        arrivalsPerPause = 1;
+
+        runIdle(1000);
+
+        assertThat(pauses).isLessThan(30);
+    }
+
+    @Test
+    void a_lightly_loaded_loop_usually_sleeps_without_polling() {
+        runIdle(10_000);
+
+        assertThat(polls).isLessThan(5000);
+    }
+
+    @Test
+    void a_loop_that_may_not_pause_busy_polls_for_a_limited_time() {
+        assertThat(polling.run(NO_TIMER, false)).isFalse();
+
+        assertThat(pauses).isZero();
+        assertThat(clock.nanos()).isEqualTo(IdlePolling.BUSY_POLL_NANOS);
+    }
+
+    @Test
+    void nothing_starts_that_would_outlast_the_next_timer() {
+        polling.run(IdlePolling.BUSY_POLL_NANOS - 1, true);
+        assertThat(polls).isZero();
+
+        polling.run(IdlePolling.PAUSE_NANOS + IdlePolling.TIMER_SLACK_NANOS - 1, true);
+        assertThat(pauses).isZero();
+    }
+}
