@@ -28,7 +28,7 @@ public interface DataReader {
 
     /// Whether the bytes at position `at` equal the given array range.
     default boolean hasBytes(long at, byte[] bytes, int offset, int length) {
-        // Compare from the end, where names such as `user:17` usually differ. The last word read may overlap others.
+        // Compare from the end, where names such as `user:17` usually differ. The first word may overlap the next.
         if (length >= Long.BYTES) {
             for (int i = length - Long.BYTES; i > 0; i -= Long.BYTES) {
                 if (getLong(at + i) != LittleEndian.getLong(bytes, offset + i)) {

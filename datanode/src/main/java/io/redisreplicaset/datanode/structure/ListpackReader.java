@@ -17,7 +17,7 @@ public class ListpackReader {
     private static final int COUNT = 4;
 
     /// The header and backlen of a 7-bit integer or a string of up to 63 bytes, one byte each.
-    private static final int SMALL_OVERHEAD = 2;
+    private static final int MIN_OVERHEAD = 2;
 
     private final DataReader data;
     long start;
@@ -96,10 +96,10 @@ public class ListpackReader {
         return after(at, unsigned(at));
     }
 
-    /// @param kind the element's first byte. It is passed around because the JIT cannot merge repeated off-heap reads.
+    /// @param kind the element's encoding byte, passed around because the JIT cannot merge repeated off-heap reads
     private int after(int at, int kind) {
         if (kind < ListpackEntry.SMALL_NUMBER) {
-            return at + SMALL_OVERHEAD + (kind < ListpackEntry.SMALL_STRING ? 0 : kind & 0x3F);
+            return at + MIN_OVERHEAD + (kind < ListpackEntry.SMALL_STRING ? 0 : kind & 0x3F);
         }
         int length = headerLength(kind) + contentLength(at, kind);
         return at + length + ListpackEntry.backLengthSize(length);
@@ -249,11 +249,14 @@ public class ListpackReader {
     ///
     /// @return the element's offset, or 0 if not found
     public int find(byte[] value, int offset, int length, int from, int skip) {
+        if (from == 0) {
+            return 0;
+        }
         boolean wantsNumber = DecimalText.isLong(value, offset, length);
         long wanted = wantsNumber ? DecimalText.parse(value, offset, length) : 0;
         int toSkip = 0;
         int kind;
-        for (int at = from; at != 0 && (kind = unsigned(at)) != ListpackEntry.END; at = after(at, kind)) {
+        for (int at = from; (kind = unsigned(at)) != ListpackEntry.END; at = after(at, kind)) {
             if (toSkip > 0) {
                 toSkip--;
             } else if (wantsNumber

@@ -61,11 +61,15 @@ final class MemoryTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 7, 8, 9, 15, 16, 17, 24, 31})
     void a_comparison_notices_each_byte_in_its_range_and_no_other(int length) {
-        long at = memory.at(allocate(length + 2, 1).reference) + 1;
-        byte[] bytes = new byte[length + 2];
-        for (int changed = 0; changed < bytes.length; changed++) {
-            Arrays.fill(bytes, (byte) 1);
-            bytes[changed] = 2;
+        byte[] stored = new byte[length + 2];
+        long at = memory.at(memory.allocate(stored.length)) + 1;
+        for (int i = 0; i < stored.length; i++) {
+            stored[i] = (byte) i;
+            memory.putByte(at - 1 + i, stored[i]);
+        }
+        for (int changed = 0; changed < stored.length; changed++) {
+            byte[] bytes = stored.clone();
+            bytes[changed] = -1;
 
             assertThat(memory.hasBytes(at, bytes, 1, length)).isEqualTo(changed == 0 || changed > length);
         }

@@ -27,8 +27,6 @@ final class JvmOptionsTest {
         String[] classAndMethod = pattern.split("::", -1);
         Class<?> type = Class.forName(classAndMethod[0], false, getClass().getClassLoader());
 
-        assertThat(type.getDeclaredMethods())
-                .extracting(Method::getName)
-                .anyMatch(name -> classAndMethod[1].equals("*") || classAndMethod[1].equals(name));
+        assertThat(type.getDeclaredMethods()).extracting(Method::getName).contains(classAndMethod[1]);
     }
 }
