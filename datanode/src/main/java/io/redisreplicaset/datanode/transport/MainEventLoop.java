@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The event loop of the main thread, which owns the data.
 ///
 /// ```
-///   run: [ requests of all ready connections ] -> replies -> end-of-iteration tasks -> flush other output -> poll,
-/// sleep
+///   [ requests of all ready connections ] -> replies -> end-of-iteration tasks -> other output -> poll -> sleep
 /// ```
 public final class MainEventLoop {
     /// The size of one socket read: enough for a deep pipeline, and small enough for the CPU cache. A 64 KiB value fits

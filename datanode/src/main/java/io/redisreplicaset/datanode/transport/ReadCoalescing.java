@@ -7,8 +7,8 @@ package io.redisreplicaset.datanode.transport;
 /// A pause adds latency, which slows a client that sends its next request as soon as it has a reply. So the loop pauses
 /// only while no connection is *frequent*: read again after only a few others.
 public final class ReadCoalescing {
-    /// A connection is frequent if it is read twice within this many reads. A client that takes turns with this many
-    /// others waits several times longer for them than for a pause.
+    /// A connection is frequent if it is read twice within this many reads. When this many clients take turns,
+    /// each waits several times longer for the others than for a pause.
     static final int FREQUENT_WITHIN_READS = 24;
 
     /// Pauses resume after this many reads without a frequent connection.
