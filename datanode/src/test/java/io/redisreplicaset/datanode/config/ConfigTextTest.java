@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
@@ -71,7 +72,7 @@ final class ConfigTextTest {
 
     @RepeatedTest(200)
     void reads_back_any_value_that_it_has_quoted() throws ConfigException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder value = new StringBuilder();
         for (int i = random.nextInt(20); i > 0; i--) {

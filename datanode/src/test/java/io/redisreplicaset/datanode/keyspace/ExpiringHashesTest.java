@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.KeyHash;
@@ -22,7 +23,7 @@ final class ExpiringHashesTest {
     private static final int DATABASES = 2;
     private static final int KEYS = 60;
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Memory memory = CheckedMemory.reserve();
     private final Keyspace keyspace = new Keyspace(memory, new KeyHash(seed, 2), random, DATABASES);

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.keyspace.RandomChanges.KeyState;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class KeyspaceTest {
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
 
     @Test
     void holds_what_plain_maps_would_whatever_is_done_to_it() {

@@ -8,6 +8,7 @@ import static io.redisreplicaset.datanode.membership.NodeUnderTest.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +147,7 @@ final class QuorumGateTest {
 
     @Test
     void agrees_with_sorting_all_offsets_after_every_ack() {
-        long seed = Long.getLong("sim.seed", 20_261_121L);
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         for (int run = 0; run < 200; run++) {
             int writeQuorum = random.nextInt(1, FIVE.size() + 1);

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MemoryTest {
     private static final int SPAN = 64 * 1024;
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY);
 

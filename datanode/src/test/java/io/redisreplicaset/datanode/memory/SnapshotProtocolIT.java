@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.netty.util.internal.PlatformDependent;
+import io.redisreplicaset.datanode.TestSeed;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -165,7 +166,7 @@ final class SnapshotProtocolIT {
 
     @Test
     void a_thousand_snapshots_equal_their_instants() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {
             SnapshotScenario scenario = new SnapshotScenario(memory, 5_000, seed);
             scenario.run(1_000);

@@ -3,13 +3,14 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.lang.foreign.MemorySegment;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotTest {
     private static final long BUDGET = 64 << 20;
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
 
     @Test
     void each_snapshot_equals_its_instant_while_all_changes() throws Exception {

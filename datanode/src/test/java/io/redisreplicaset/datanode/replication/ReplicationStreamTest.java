@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.redisreplicaset.datanode.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -200,7 +201,7 @@ final class ReplicationStreamTest {
 
     @Test
     void many_readers_at_random_offsets_all_read_what_was_written() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         stream.capacity(3L * BLOCK);
         stream.enableBacklog();

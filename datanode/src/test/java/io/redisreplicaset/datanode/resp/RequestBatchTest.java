@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ final class RequestBatchTest {
 
     @Test
     void accepts_only_what_the_parser_reads_the_same_way_however_the_input_is_damaged() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         byte[] damage = Ascii.bytes("*$\r\n-+019x");
         for (int round = 0; round < 3000; round++) {

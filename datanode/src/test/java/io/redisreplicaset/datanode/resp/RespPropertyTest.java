@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,7 @@ final class RespPropertyTest {
     private static final byte[] ALPHABET =
             RespVectors.unescaped("*$+-:_#,(!=~%>|0123456789\\r\\n\\r\\n\\r\\nabtf\\xff\\x00");
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @RepeatedTest(ROUNDS)

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class CountedBTreeTest {
     private static final Comparator<Entry> BY_NUMBER_AND_RECORD =
             Comparator.comparingLong(Entry::number).thenComparingInt(Entry::record);
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private Memory memory = Memories.CHECKED.reserve();
 

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class LinearHashTableTest {
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final KeyHash hashing = new KeyHash(seed, 1);
 

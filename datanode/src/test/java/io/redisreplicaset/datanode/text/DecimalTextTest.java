@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
@@ -67,7 +68,7 @@ final class DecimalTextTest {
 
     @RepeatedTest(200)
     void agrees_with_java_about_numbers_of_any_size() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         long number = random.nextLong() >> random.nextInt(64);
 
@@ -83,7 +84,7 @@ final class DecimalTextTest {
 
     @RepeatedTest(200)
     void agrees_with_java_about_what_is_no_number() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(23); i > 0; i--) {

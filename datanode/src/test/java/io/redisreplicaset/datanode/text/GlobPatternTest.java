@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
@@ -106,7 +107,7 @@ final class GlobPatternTest {
 
     @RepeatedTest(500)
     void agrees_with_a_matcher_that_tries_everything() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         String pattern = draw(random, "ab*?[]^-\\\\", 8);
         String text = draw(random, "ab-]^", 8);

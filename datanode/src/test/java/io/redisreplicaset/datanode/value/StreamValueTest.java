@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
@@ -23,7 +24,7 @@ final class StreamValueTest {
 
     private static final String[] CONSUMERS = {"ann", "bob", "cleo"};
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final Memory memory = CheckedMemory.reserve();
     private final ValueParts parts = new ValueParts(memory, new KeyHash(1, 2), new EncodingLimits());

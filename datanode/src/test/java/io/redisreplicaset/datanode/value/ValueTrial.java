@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.SnapshotView;
 import io.redisreplicaset.datanode.structure.KeyHash;
@@ -22,7 +23,7 @@ abstract class ValueTrial<V extends CollectionValue> {
     /// A value is recreated after this many commands, because it never converts back to a more compact encoding.
     private static final int LIFETIME = 1_000;
 
-    final long seed = System.nanoTime();
+    final long seed = TestSeed.next();
     final SplittableRandom random = new SplittableRandom(seed);
     private final Class<V> type;
     private final Set<Encoding> seenEncodings = EnumSet.noneOf(Encoding.class);

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.persistence.PeerServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -182,7 +183,7 @@ final class CommandsLikeRedisIT {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void every_reply_is_the_same(int protocol) throws IOException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         List<String> differences = new ArrayList<>();
         try (Server redis = PeerServer.redis("7.4", directory);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import redis.clients.jedis.Jedis;
@@ -22,7 +23,7 @@ final class Traffic {
     }
 
     static Traffic random() {
-        return new Traffic(System.nanoTime());
+        return new Traffic(TestSeed.next());
     }
 
     /// Sends `commands` random writes, plus SELECTs and occasional transactions between the batches.

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.FailoverStage;
 import java.io.IOException;
@@ -127,7 +128,7 @@ final class TwoCoordinatorsIT {
     @Test
     void a_failover_whose_coordinator_dies_at_any_moment_is_finished_by_another(TestReporter reporter)
             throws IOException, InterruptedException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         reporter.publishEntry("seed", String.valueOf(seed));
         Random random = new Random(seed);
         CrashableCoordinator present = new CrashableCoordinator("present-0", set).start();

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.operator.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class RespReaderTest {
 
     @RepeatedTest(200)
     void refuses_garbage_by_an_exception_of_input_and_no_other() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         byte[] alphabet = "+-:$*>0123456789\r\n\r\n\r\nab_#".getBytes(StandardCharsets.US_ASCII);
         byte[] garbage = new byte[random.nextInt(300)];

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.TestSeed;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
@@ -36,7 +37,7 @@ final class StatusRecordCodecTest {
 
     @Test
     void any_record_comes_back_from_a_status_as_it_was_written() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int run = 0; run < 500; run++) {
             SetRecord record = new RandomRecord(random).next();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ final class UpstreamInboxTest {
 
     @Test
     void however_little_is_taken_the_order_stays() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         StringBuilder sent = new StringBuilder();
         for (int i = 0; i < 300; i++) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
@@ -37,7 +38,7 @@ final class RdbBetweenServersIT {
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void our_snapshots_pass_the_check_and_load_into_redis(String compression) throws IOException, InterruptedException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Settings settings = new Settings();
         settings.set(Directives.RDB_COMPRESSION, compression.equals("yes"));
         SnapshotFixture node = new SnapshotFixture(new Random(seed), settings);
@@ -93,7 +94,7 @@ final class RdbBetweenServersIT {
     @Test
     void what_redis_saves_loads_here() throws IOException {
         String digest;
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         try (PeerServer redis = PeerServer.start(directory);
                 Jedis client = redis.client()) {
             fill(client, new Random(seed));

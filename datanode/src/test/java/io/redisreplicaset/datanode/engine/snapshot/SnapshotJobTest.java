@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.port.ReplicationPosition;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture.RecordingTarget;
@@ -134,7 +135,7 @@ final class SnapshotJobTest {
     @Test
     void shows_its_instant_whatever_is_done_meanwhile() {
         for (int run = 0; run < RANDOM_RUNS; run++) {
-            long seed = System.nanoTime();
+            long seed = TestSeed.next();
             Random random = new Random(seed);
             SnapshotFixture busy = new SnapshotFixture(random, new Settings());
             for (int i = 1000 + random.nextInt(3000); i > 0; i--) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Writes snapshots on a second thread while commands of every kind run. Each must be byte-identical to one that the
 /// main thread wrote at the same point in time: a digest would miss TTLs, consumer groups and functions.
 final class SnapshotOfCommandsIT {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Long.getLong("test.seed", 1);
     private static final int MAX_CONCURRENT_ITERATIONS = 20;
     private static final int COMMANDS_PER_ITERATION = 25;
 

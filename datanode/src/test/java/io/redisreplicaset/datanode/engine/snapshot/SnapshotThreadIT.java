@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -25,7 +26,7 @@ final class SnapshotThreadIT {
 
     @Test
     void each_file_holds_its_instant() throws IOException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         try (Memory memory = Memory.reserve(Memory.DEFAULT_CAPACITY)) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.persistence.rdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -43,7 +44,7 @@ final class LzfTest {
 
     @Test
     void gives_back_whatever_it_compressed() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
             byte[] text = textOf(random, random.nextInt(i < 20 ? 300_000 : 3000));
@@ -63,7 +64,7 @@ final class LzfTest {
 
     @Test
     void gives_back_records_that_differ_in_single_bytes() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         for (int i = 0; i < RANDOM_STRINGS; i++) {
             int recordBytes = 1 + random.nextInt(100);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.persistence.rdb.RdbReader.Progress;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -82,7 +83,7 @@ final class RdbReaderTest {
 
     @Test
     void survives_noise_of_any_kind() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         byte[] magic = "REDIS0010".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         for (int i = 0; i < 20_000; i++) {

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.keyspace.DatabaseReader;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
@@ -57,7 +58,7 @@ final class RdbWriterTest {
 
     @Test
     void gives_back_every_value_whatever_it_is() throws RdbFormatException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         Random random = new Random(seed);
         Map<String, String> wanted = new LinkedHashMap<>();
         RdbWriter writer = new RdbWriter(random.nextBoolean(), random.nextBoolean());

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.SnapshotFraming.OfLength;
 import io.redisreplicaset.datanode.replication.SnapshotFraming.UntilMark;
@@ -70,7 +71,7 @@ final class SnapshotReaderTest {
 
     @RepeatedTest(200)
     void gives_the_same_bytes_however_they_arrive() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         byte[] data = new byte[random.nextInt(500)];
         random.nextBytes(data);

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.replication.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.replication.replica.StreamReader.After;
 import io.redisreplicaset.datanode.resp.Request;
@@ -158,7 +159,7 @@ final class StreamReaderTest {
 
     @RepeatedTest(300)
     void applies_the_same_bytes_however_they_arrive() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         SplittableRandom random = new SplittableRandom(seed);
         List<String> names = new ArrayList<>();
         RespWriter writer = new RespWriter();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
@@ -44,7 +45,7 @@ final class UpstreamLinkPropertyTest {
 
     @RepeatedTest(200)
     void keeps_its_rules_under_any_order_of_events() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.next();
         history.add("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         long now = random.nextLong();

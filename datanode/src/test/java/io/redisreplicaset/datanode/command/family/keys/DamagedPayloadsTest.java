@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Fuzzes RESTORE. Any client can compute a valid checksum, so a corrupt payload must either be rejected or yield a
 /// valid value. The test node's allocator detects every access outside an allocation.
 ///
-/// `-Dseed=N` selects other mutations, and `-Drounds=N` sets their number.
+/// `-Dtest.seed=N` selects other mutations, and `-Drounds=N` sets their number.
 final class DamagedPayloadsTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Long.getLong("test.seed", 1);
     private static final int ROUNDS = Integer.getInteger("rounds", 200);
     private static final int COMMANDS_A_ROUND = 12;
     private static final int FOOTER_BYTES = 10;

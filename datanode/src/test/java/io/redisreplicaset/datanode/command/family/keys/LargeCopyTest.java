@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.family.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.TestSeed;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -39,7 +40,7 @@ final class LargeCopyTest {
         }
     }
 
-    private final long seed = System.nanoTime();
+    private final long seed = TestSeed.next();
     private final Random random = new Random(seed);
     private final Memory memory = Memory.reserve(256L << 20);
     private final ClientUnderTest client = EngineUnderTest.on(
