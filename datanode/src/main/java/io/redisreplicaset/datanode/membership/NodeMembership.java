@@ -23,6 +23,7 @@ public final class NodeMembership {
     private final CoordinatorCommands commands;
     private final ReplicaSide replica;
     private final SourceSide source;
+    private final Readiness readiness;
     private boolean shuttingDown;
 
     /// The result of startup: the failover state machine, and the actions that the caller must execute before
@@ -38,6 +39,7 @@ public final class NodeMembership {
         commands = new CoordinatorCommands(node);
         replica = new ReplicaSide(node);
         source = new SourceSide(node);
+        readiness = new Readiness(node);
     }
 
     /// Creates the failover state at startup. The node accepts no writes yet, even if it was the master before. A
@@ -83,6 +85,10 @@ public final class NodeMembership {
     /// set, or from this replica set to another.
     public SourceSide source() {
         return source;
+    }
+
+    public Readiness readiness() {
+        return readiness;
     }
 
     // ---- Exchanging heartbeats, and reacting to a peer's later epoch

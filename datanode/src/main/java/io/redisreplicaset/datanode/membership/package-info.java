@@ -54,6 +54,7 @@
 /// | [HistoryMarker] | the replication stream entry that begins an epoch |
 /// | [SourceSide], [SourceStage] | import from an external server; its stage |
 /// | [SourceMark], [SourcePosition] | the import fields of a marker; the source's replication ID and offset |
+/// | [Readiness] | whether the pod is ready |
 /// | [MasterRoute] | where to route a client that wants the master |
 /// | [MembershipStatus], [PeerStatus], [StatusEvent] | the status map; its peer entries; why it is pushed |
 /// | [HeardMaster] | when a master last answered a heartbeat |

@@ -9,9 +9,11 @@ import io.redisreplicaset.datanode.membership.MembershipConfig;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Outcome;
+import io.redisreplicaset.datanode.membership.Readiness;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// A simulated data node process: the production [NodeMembership], plus enough of a server to execute its effects in
@@ -150,6 +152,14 @@ final class NodeProcess {
 
     boolean isMaster() {
         return membership.role() == Role.MASTER;
+    }
+
+    /// The answer to the readiness probe.
+    boolean isReady() {
+        String link = upstream.status().name().toLowerCase(Locale.ROOT);
+        return membership.readiness().obstacle(link, now()).isEmpty()
+                && !Readiness.isStalled(
+                        mainThread.activity().stalledMillis(), sim.settings().detectionMillis());
     }
 
     void addTrace(String what, Object... details) {

@@ -13,13 +13,13 @@ import io.redisreplicaset.datanode.engine.port.Environment;
 import io.redisreplicaset.datanode.engine.port.EventLoopTask;
 import io.redisreplicaset.datanode.engine.port.NodeLog;
 import io.redisreplicaset.datanode.engine.propagation.WritePath;
-import io.redisreplicaset.datanode.engine.replica.LinkReport;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.state.Dataset;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
-import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.NodeMembership;
+import io.redisreplicaset.datanode.membership.Readiness;
 import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.server.member.Membership;
 import io.redisreplicaset.datanode.server.process.LogWriter;
@@ -138,7 +138,9 @@ public final class Admin implements EventLoopTask {
             return runs;
         }
         Activity activity = activity();
-        if (now.isReady() && membership.isPresent() && activity.stalledMillis() >= limits.detectionMillis()) {
+        if (now.isReady()
+                && membership.isPresent()
+                && Readiness.isStalled(activity.stalledMillis(), limits.detectionMillis())) {
             return new AdminServer.ProbeResult(
                     false, "the replication stream is not applied: " + activity.stallReason());
         }
@@ -185,7 +187,7 @@ public final class Admin implements EventLoopTask {
                 : status.map(present -> present.role().word()).orElse("starting");
         return new NodeView.Service(
                 role,
-                notReadyReason(role, status),
+                notReadyReason().orElse(""),
                 dataset.state().isLoading(),
                 status.map(MembershipStatus::writesOpen).orElse(role.equals("master")));
     }
@@ -232,27 +234,18 @@ public final class Admin implements EventLoopTask {
                 diagnostics.stats().partialSyncs);
     }
 
-    /// Returns the reason why the node is not ready for clients, or an empty string if it is ready.
-    private String notReadyReason(String role, Optional<MembershipStatus> status) {
+    private Optional<String> notReadyReason() {
         if (dataset.state().isLoading()) {
-            return dataset.loadProgress().text();
+            return Optional.of(dataset.loadProgress().text());
         }
-        return switch (role) {
-            case "master" ->
-                status.filter(present -> !present.writesOpen() && !present.paused() && !isReadOnlyMaster())
-                        .map(present -> "writes are rejected: the master can't reach a majority of the replica set")
-                        .orElse("");
-            case "replica" -> replicaNotReadyReason();
-            default -> "the node is " + role + ": waiting for the coordinator to assign a role";
-        };
-    }
-
-    /// Whether this master is deliberately read-only, for example while its data is being migrated from or to
-    /// another Redis server.
-    private boolean isReadOnlyMaster() {
-        return membership
-                .filter(present -> present.member().masterRoute() instanceof MasterRoute.Here)
-                .isPresent();
+        String link = replication.link().status();
+        if (membership.isEmpty()) {
+            return replication.isReplica() ? Readiness.linkObstacle(link) : Optional.empty();
+        }
+        Optional<NodeMembership> member = membership.get().member().membership();
+        return member.isPresent()
+                ? member.get().readiness().obstacle(link, env.clock().nanos())
+                : Optional.of("the node is starting: waiting for the coordinator to assign a role");
     }
 
     private NodeView.Source source() {
@@ -265,15 +258,5 @@ public final class Admin implements EventLoopTask {
                         report.link().lagBytes(),
                         report.link().lagMillis()))
                 .orElse(NodeView.Source.NONE);
-    }
-
-    private String replicaNotReadyReason() {
-        LinkReport link = replication.link();
-        if (link.isSynced()) {
-            return "";
-        }
-        return replication.isReplica()
-                ? "the link to the upstream is " + link.status()
-                : "an election has started a later epoch: waiting for the coordinator to assign a role";
     }
 }

@@ -1,0 +1,49 @@
+package io.redisreplicaset.datanode.membership;
+
+import java.util.Optional;
+
+/// Decides whether a set member is ready. Services send clients only to ready pods, and the PodDisruptionBudget counts
+/// them.
+public final class Readiness {
+    private final NodeState node;
+
+    Readiness(NodeState node) {
+        this.node = node;
+    }
+
+    /// Why this data node is not ready; empty if it is.
+    ///
+    /// @param linkStatus the state of the link to the upstream: `up`, `sync`, `down` or `none`
+    public Optional<String> obstacle(String linkStatus, long nowNanos) {
+        return switch (node.role()) {
+            case MASTER -> masterObstacle(nowNanos);
+            case REPLICA -> linkObstacle(linkStatus);
+            case JOINING, FENCED ->
+                Optional.of("the node is " + node.role().word() + ": waiting for the coordinator to assign a role");
+        };
+    }
+
+    /// A master that takes no writes on purpose, during a switchover or an import, stays ready.
+    private Optional<String> masterObstacle(long nowNanos) {
+        Mastership master = node.mastership;
+        return master.acceptsWrites(nowNanos) || master.isPaused() || !master.isIsolated(nowNanos)
+                ? Optional.empty()
+                : Optional.of("writes are rejected: the master can't reach a majority of the replica set");
+    }
+
+    /// Why a replica with this link is not ready. It is the only rule for a replica outside a set.
+    public static Optional<String> linkObstacle(String linkStatus) {
+        return switch (linkStatus) {
+            case "up" -> Optional.empty();
+            case "none" ->
+                Optional.of("an election has started a later epoch: waiting for the coordinator to assign a role");
+            default -> Optional.of("the link to the upstream is " + linkStatus);
+        };
+    }
+
+    /// Whether a replica has applied nothing for too long to be ready. This reads no state, because the probe must
+    /// answer it while the main thread is busy.
+    public static boolean isStalled(long stalledMillis, long detectionMillis) {
+        return stalledMillis >= detectionMillis;
+    }
+}
