@@ -69,7 +69,8 @@ public final class FailoverMachine {
         if (isPromoted) {
             return new Completion(view, open, memory).step();
         }
-        Instant waitEnds = memory.attempt().orElseThrow().since().plus(IdleState.foreignAttemptTimeout(view));
+        Instant waitEnds =
+                memory.attempt().orElseThrow().since().plus(view.intent().detectionTimeout());
         String doing = "an election started by " + open.coordinator() + " is unfinished in epoch " + open.epoch();
         if (waitEnds.isAfter(view.now())) {
             return new FailoverStep(

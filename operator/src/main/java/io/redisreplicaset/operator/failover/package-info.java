@@ -24,6 +24,7 @@
 ///
 /// - [FailoverMachine]: the entry point. [FailoverStep]: one decision. [CoordinatorState]: state kept between steps.
 /// - [IdleState], [OpenAttempt], [PausingState], [Completion], [Adoption], [Hibernation]: one state each.
+/// - [ServingState], [MasterlessState]: the idle state with and without a master. [AttemptDraft]: reserves an epoch.
 /// - [FailoverReport]: the count, duration and Event of a completed attempt. [MasterSilence]: when the outage began.
 ///   [OutageMemory]: state kept for the report.
 /// - [MissedSwitchovers]: target rotation and backoff after failed switchovers.

@@ -1,0 +1,72 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Action.Emit;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.NodeStatus;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.model.Voter;
+import io.redisreplicaset.operator.topology.model.VoterGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// An election that is about to start: an [Attempt] without its epoch, coordinator and start time.
+record AttemptDraft(
+        FailoverKind kind,
+        FailoverStage stage,
+        Optional<Voter> from,
+        Optional<Voter> target,
+        Optional<VoterGroup> votersToBe,
+        String reason,
+        long detectMillis) {
+    /// The number of epochs (election terms) to skip if the status may be outdated and a node is unreachable. That
+    /// node may have seen higher epochs, which must not be reused. The gap is larger than the number of epochs that
+    /// a master could start on its own.
+    private static final long SKIPPED_EPOCHS = 1_000;
+
+    /// Starts an election by writing a new epoch (election term), higher than any known one, to the replica set's
+    /// status. Nothing else happens until that write succeeds.
+    FailoverStep begin(ClusterView view, CoordinatorState memory, List<Emit> events) {
+        SetRecord record = view.record();
+        long highest = view.observed().nodes().stream()
+                .flatMap(node -> node.status().known().stream())
+                .mapToLong(NodeStatus::highestEpoch)
+                .max()
+                .orElse(0);
+        long leftOut = LatestMarker.mayHaveUnknownEpochs(view) ? SKIPPED_EPOCHS : 0;
+        long next = Math.max(record.epoch(), highest) + leftOut + 1;
+        // The `allow-data-loss` annotation approves data loss for one epoch (election term). If it already names the
+        // next epoch, it is left over from an earlier replica set. Skip that epoch, so that the old approval does not
+        // apply.
+        boolean isAllowedTooEarly = view.intent().allowDataLoss().equals(OptionalLong.of(next));
+        Attempt attempt = new Attempt(
+                isAllowedTooEarly ? next + 1 : next,
+                memory.coordinator(),
+                kind,
+                stage,
+                from,
+                target,
+                votersToBe,
+                reason,
+                detectMillis,
+                view.now());
+        List<Emit> all = new ArrayList<>(events);
+        if (leftOut > 0) {
+            all.add(Action.emit(
+                    Reason.EPOCHS_SKIPPED,
+                    "Continuing with epoch " + attempt.epoch() + ": a data node that does not answer may know epochs"
+                            + " that the status does not, so " + leftOut + " are skipped. No action is needed"));
+        }
+        return new FailoverStep(
+                List.of(new Action.SaveRecord(record.version(), record.withAttempt(Optional.of(attempt)), all)),
+                memory,
+                OpenAttempt.phase(attempt),
+                reason);
+    }
+}

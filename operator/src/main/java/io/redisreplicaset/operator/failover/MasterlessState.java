@@ -1,0 +1,176 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.model.Action;
+import io.redisreplicaset.operator.topology.model.Attempt;
+import io.redisreplicaset.operator.topology.model.ClusterView;
+import io.redisreplicaset.operator.topology.model.Deadlines;
+import io.redisreplicaset.operator.topology.model.LastFailover;
+import io.redisreplicaset.operator.topology.model.MasterRecord;
+import io.redisreplicaset.operator.topology.model.ObservedNode;
+import io.redisreplicaset.operator.topology.model.SetRecord;
+import io.redisreplicaset.operator.topology.plan.TopologyPlanner;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides the next step of a set that has no master and no election: waiting, failing over or bootstrapping.
+final class MasterlessState {
+    private final ClusterView view;
+    private final SetRecord record;
+    private final CoordinatorState memory;
+
+    MasterlessState(ClusterView view, CoordinatorState memory) {
+        this.view = view;
+        this.record = view.record();
+        this.memory = memory;
+    }
+
+    FailoverStep failOver(String why, long silentMillis) {
+        if (isStillWaking()) {
+            return waitWithoutMaster(
+                    Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+        }
+        if (!mayFailOver()) {
+            return blocked(why + "; failover is disabled", false);
+        }
+        ElectionResult forecast =
+                new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true).forecast();
+        return switch (forecast) {
+            case ElectionResult.Lacking(String lacking, boolean isRisk) ->
+                blocked(why + "; " + lacking, isRisk).with(unfenceMaster());
+            case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
+            case ElectionResult.Won _ -> memory.isBackingOff(view.now()) ? backingOff(why) : fail(why, silentMillis);
+        };
+    }
+
+    /// Whether the replica set is resuming after `spec.hibernated`, and lacks a master only because its nodes are
+    /// still starting. This is not reported as an outage.
+    private boolean isStillWaking() {
+        return memory.outage().isWaking(record)
+                && view.wantedNodes().stream()
+                        .anyMatch(node -> view.fresh(node).isEmpty()
+                                && !node.deleting()
+                                && node.failure().isEmpty()
+                                && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
+                && (!mayFailOver()
+                        || new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true)
+                                        .forecast()
+                                instanceof ElectionResult.Lacking);
+    }
+
+    /// Lets the master accept writes again after an aborted election. It had stopped writes in order to vote, but
+    /// failed to save its vote to disk. Resuming is safe only if no node has voted and no successor was chosen.
+    private List<Action> unfenceMaster() {
+        return record.master().stream()
+                .filter(master -> master.epoch() == record.targetedEpoch())
+                .filter(master -> view.observed().nodes().stream()
+                        .flatMap(node -> node.status().known().stream())
+                        .noneMatch(status -> status.promisedEpoch() > master.epoch()))
+                .filter(master -> view.fresh(master.node())
+                        .filter(status -> status.role() == NodeRole.FENCED
+                                && status.isUnbrokenMasterOf(master.epoch())
+                                && !status.canPromise())
+                        .isPresent())
+                .<Action>map(master -> new Action.Pause(master.node().name(), 0))
+                .toList();
+    }
+
+    /// Whether the operator may elect a master now. If automatic failover is disabled, it still may once the old
+    /// master is back, so that this node can be re-elected.
+    private boolean mayFailOver() {
+        return view.intent().failoverEnabled()
+                || record.master()
+                        .flatMap(master -> view.fresh(master.node()))
+                        .filter(status -> !view.busyNodes().isBusy(status))
+                        .isPresent()
+                || record.master().isEmpty();
+    }
+
+    private FailoverStep fail(String why, long silentMillis) {
+        boolean isWaking = memory.outage().isWaking(record);
+        AttemptDraft draft = new AttemptDraft(
+                FailoverKind.FAILOVER,
+                FailoverStage.FENCING,
+                record.master().map(MasterRecord::node),
+                Optional.empty(),
+                Optional.empty(),
+                isWaking ? Attempt.WAKING : why,
+                isWaking ? LastFailover.UNKNOWN : silentMillis);
+        return draft.begin(view, memory, isWaking ? List.of() : List.of(Action.emit(Reason.FAILOVER_STARTED, why)));
+    }
+
+    FailoverStep bootstrap() {
+        boolean bootstrapWaitOver =
+                !lastArrival().plus(Deadlines.BOOTSTRAP_TIMEOUT).isAfter(view.now());
+        ElectionResult forecast = new Election(
+                        view, FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), bootstrapWaitOver)
+                .forecast();
+        return switch (forecast) {
+            case ElectionResult.Lacking(String lacking, boolean isRisk) ->
+                isRisk || (bootstrapWaitOver && LatestMarker.unknownTo(view).isPresent())
+                        ? blocked(lacking, isRisk)
+                        : waitWithoutMaster(
+                                Phase.CREATING, lacking, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+            case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
+            case ElectionResult.Won won ->
+                memory.isBackingOff(view.now())
+                        ? backingOff("bootstrap")
+                        : new AttemptDraft(
+                                        FailoverKind.BOOTSTRAP,
+                                        FailoverStage.FENCING,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        (won.dataLoss().isPresent() ? "bootstrap after data loss: " : "bootstrap: ")
+                                                + won.target().name() + " " + won.how(),
+                                        0)
+                                .begin(view, memory, List.of());
+        };
+    }
+
+    /// Returns when the last data node appeared, which starts the timeout for the first election. With a custom
+    /// configuration, that can be long after the first node. Crash-looping nodes are ignored, because each restart
+    /// would reset the timeout.
+    private Instant lastArrival() {
+        return view.wantedNodes().stream()
+                .filter(node -> node.failure().isEmpty())
+                .map(ObservedNode::seenSince)
+                .filter(memory.watchingSince()::isBefore)
+                .max(Comparator.naturalOrder())
+                .orElse(memory.watchingSince());
+    }
+
+    private FailoverStep blocked(String why, boolean isRisk) {
+        List<Action> events = new ArrayList<>();
+        events.add(Action.emit(Reason.FAILOVER_BLOCKED, why));
+        if (isRisk) {
+            events.add(Action.emit(
+                    Reason.DATA_LOSS_RISK,
+                    why + ". To accept data loss and continue with the reachable nodes, set the annotation "
+                            + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
+        }
+        return waitWithoutMaster(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
+    }
+
+    private FailoverStep backingOff(String why) {
+        return waitWithoutMaster(
+                Phase.FAILING_OVER,
+                why + "; waiting after a failed attempt",
+                memory.backOffUntil().orElseThrow(),
+                List.of());
+    }
+
+    private FailoverStep waitWithoutMaster(Phase phase, String why, Instant next, List<Action> events) {
+        List<Action> actions = new ArrayList<>(events);
+        actions.addAll(TopologyPlanner.alwaysSafeActions(view));
+        actions.add(new Action.WaitUntil(next, why));
+        return new FailoverStep(actions, memory, phase, why);
+    }
+}
