@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.engine.state.DatasetState;
 import io.redisreplicaset.datanode.engine.state.Diagnostics;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// RDB saves: SAVE, BGSAVE, the save points and their INFO fields.
@@ -47,6 +48,14 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     /// Whether the RDB file may still hold keys that FLUSHALL has deleted.
     private boolean fileHasFlushedKeys;
 
+    /// The number of [#saveSoon] requests so far, and how many of them the RDB file satisfies.
+    private long requests;
+
+    private long savedRequests;
+
+    /// Whether the running save began only for [#saveSoon].
+    private boolean isOnlyRequested;
+
     private boolean isAwaited;
 
     /// Why the blocking save failed; null if it did not.
@@ -57,7 +66,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     /// @param changes the number of unsaved changes ([io.redisreplicaset.datanode.command.stats.NodeStats#dirty])
     ///     when the save began
     /// @param isFlushSave true if the save runs only because of a FLUSHALL
-    private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave) {}
+    /// @param requests the number of [#saveSoon] requests when the save began
+    private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave, long requests) {}
 
     /// @param metadata supplies the replication metadata for each RDB
     public Snapshots(
@@ -83,6 +93,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public void saveNow() {
+        giveWayToClient();
         if (saving != null && !isImplicit()) {
             throw new ErrorReply("ERR Background save already in progress");
         }
@@ -119,6 +130,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String saveInBackground(boolean schedule, boolean isInTransaction) {
+        giveWayToClient();
         if (saving != null && !isImplicit() && !schedule) {
             throw new ErrorReply("ERR Background save already in progress");
         }
@@ -152,6 +164,27 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         return "Background saving cancelled";
     }
 
+    @Override
+    public BooleanSupplier saveSoon() {
+        if (env.settings().isOn(Directives.APPEND_ONLY)) {
+            return aofBuffer.file().syncSoon();
+        }
+        long request = ++requests;
+        return () -> !isPending(request);
+    }
+
+    private boolean isPending(long request) {
+        return savedRequests < request && hasSavePoints();
+    }
+
+    /// Keeps SAVE and BGSAVE from failing because of a save that the client could not foresee. Their own save
+    /// satisfies the same requests.
+    private void giveWayToClient() {
+        if (isOnlyRequested) {
+            cancelBackground("a client's save supersedes it");
+        }
+    }
+
     private void begin() {
         isScheduled = true;
         scheduler.begin(metadata);
@@ -175,7 +208,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             // regardless of the count.
             diagnostics.stats().dirty = 0;
         }
-        saving = new Saving(file, diagnostics.stats().dirty, isFlushSave);
+        saving = new Saving(file, diagnostics.stats().dirty, isFlushSave, requests);
         isFlushSave = false;
         return true;
     }
@@ -189,6 +222,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     public void written() {
         env.log().notice("DB saved on disk");
         fileHasFlushedKeys = false;
+        savedRequests = saving == null ? savedRequests : saving.requests();
         status.succeeded(saving == null ? 0 : saving.changes());
         if (!isAwaited) {
             env.log().notice("Background saving terminated with success");
@@ -222,6 +256,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     private void end() {
+        isOnlyRequested = false;
         if (!isAwaited) {
             status.backgroundEnded(scheduler.lastHeldBytes());
         }
@@ -350,6 +385,12 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
         if (status.mustRetry()) {
             env.log().notice("The last save did not complete. Saving again...");
+            begin();
+            return;
+        }
+        if (isPending(requests) && !status.lastFailed()) {
+            env.log().notice("Data from another server is not on disk yet. Saving...");
+            isOnlyRequested = !isScheduled;
             begin();
             return;
         }

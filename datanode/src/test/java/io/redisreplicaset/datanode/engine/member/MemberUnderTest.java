@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /// A member of `set-1` and its engine, just started on an empty disk. Disk tasks run only when the test runs them.
 final class MemberUnderTest {
@@ -81,6 +82,11 @@ final class MemberUnderTest {
     private final class SavesUnderTest implements Saves {
         @Override
         public void save() {}
+
+        @Override
+        public BooleanSupplier saveSoon() {
+            return () -> true;
+        }
 
         @Override
         public String lastError() {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,65 @@ final class SnapshotsTest {
         disk.runIterations(5);
         assertThat(disk.info()).contains("rdb_saves:3", "rdb_last_bgsave_status:ok");
         assertThat(disk.snapshots.failedToSave()).isFalse();
+    }
+
+    private BooleanSupplier requestWithSavePoints() {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
+        return disk.snapshots.saveSoon();
+    }
+
+    private void runDueSave() {
+        disk.tick();
+        disk.runIterations(5);
+    }
+
+    @Test
+    void a_requested_save_is_not_satisfied_by_one_that_began_earlier() throws IOException {
+        disk.snapshots.saveInBackground(false, false);
+        write("c", "3");
+        BooleanSupplier isSaved = requestWithSavePoints();
+        runDueSave();
+        assertThat(isSaved.getAsBoolean()).isFalse();
+
+        runDueSave();
+        assertThat(isSaved.getAsBoolean()).isTrue();
+        assertThat(disk.loaded()).isEqualTo(node.digest());
+        runDueSave();
+        assertThat(disk.info()).contains("rdb_saves:2");
+    }
+
+    @Test
+    void a_requested_save_that_fails_is_reported_and_retried_after_a_backoff() throws IOException {
+        disk.fillUpForSave(1);
+        BooleanSupplier isSaved = requestWithSavePoints();
+        runDueSave();
+        runDueSave();
+        assertThat(isSaved.getAsBoolean()).isFalse();
+        assertThat(disk.snapshots.lastError()).contains("No space left on device");
+
+        node.clock.advanceMillis(6000);
+        runDueSave();
+        assertThat(isSaved.getAsBoolean()).isTrue();
+    }
+
+    @Test
+    void a_requested_save_gives_way_to_bgsave_and_outlasts_its_cancellation() {
+        BooleanSupplier isSaved = requestWithSavePoints();
+        disk.tick();
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
+        disk.snapshots.cancelSave();
+        disk.runIterations(5);
+        assertThat(isSaved.getAsBoolean()).isFalse();
+
+        runDueSave();
+        assertThat(isSaved.getAsBoolean()).isTrue();
+    }
+
+    @Test
+    void a_requested_save_writes_nothing_without_save_points() {
+        assertThat(disk.snapshots.saveSoon().getAsBoolean()).isTrue();
+        runDueSave();
+        assertThat(disk.file()).doesNotExist();
     }
 
     @Test
