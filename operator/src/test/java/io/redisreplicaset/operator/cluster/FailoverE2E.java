@@ -3,9 +3,11 @@ package io.redisreplicaset.operator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Fails the master in several ways and checks that no acknowledged write is lost. [ClusterBench] measures the write
 /// gaps.
 final class FailoverE2E {
+    private static final Duration OVER_TWO_DETECTION_TIMEOUTS = Duration.ofSeconds(5);
+
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
 
@@ -50,38 +54,34 @@ final class FailoverE2E {
     }
 
     @Test
-    void a_frozen_process() throws IOException, InterruptedException {
-        new DisruptionRounds(CLUSTER, set).freeze();
-    }
+    void a_frozen_process_is_replaced_and_comes_back_as_a_replica() throws IOException, InterruptedException {
+        AtomicReference<String> frozen = new AtomicReference<>();
 
-    @Test
-    void a_frozen_process_does_not_come_back_as_master() throws IOException, InterruptedException {
-        String master = set.master();
-        try (PacedWriter writer = set.writer().warmedUp()) {
-            CLUSTER.signal(CLUSTER.namespace(), master, "STOP");
-            await().atMost(UserSet.TIMEOUT).until(() -> !master.equals(set.master()));
-            CLUSTER.signal(CLUSTER.namespace(), master, "CONT");
+        new DisruptionRounds(CLUSTER, set).preparedBy(frozen::set).freeze();
 
-            set.awaitRunning(3);
-            assertThat(set.master()).isNotEqualTo(master);
-            await().atMost(UserSet.TIMEOUT)
-                    .untilAsserted(() -> assertThat(set.upstreams()).containsKey(master));
-            assertThat(writer.lost()).isEmpty();
-        }
+        assertThat(set.master()).isNotEqualTo(frozen.get());
+        await().atMost(UserSet.TIMEOUT)
+                .untilAsserted(() -> assertThat(set.upstreams()).containsKey(frozen.get()));
     }
 
     @Test
     void an_unready_master_that_its_replicas_reach_stays_master() throws IOException, InterruptedException {
-        String master = set.master();
+        String master = set.awaitIntactVoters(3).master();
         long epoch = set.status().epoch();
 
-        CLUSTER.kubectl("patch", "pod", master, "--subresource", "status", "--patch", """
-                {"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "Tested"}]}}""");
+        try (UnreadyPod unready = new UnreadyPod(CLUSTER, master)) {
+            unready.start();
 
-        await().during(Duration.ofSeconds(3)).atMost(UserSet.TIMEOUT).untilAsserted(() -> {
-            assertThat(set.master()).isEqualTo(master);
-            assertThat(set.status().epoch()).isEqualTo(epoch);
-        });
+            await().during(OVER_TWO_DETECTION_TIMEOUTS).atMost(UserSet.TIMEOUT).untilAsserted(() -> {
+                assertThat(Readiness.isPodReady(set.pod(master))).isFalse();
+                assertThat(set.status().nodes())
+                        .as("the operator's view")
+                        .anyMatch(node -> node.name().equals(master) && !node.ready());
+                assertThat(set.master()).isEqualTo(master);
+                assertThat(set.status().epoch()).isEqualTo(epoch);
+            });
+        }
+        set.awaitIntactVoters(3);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.LocalPortForward;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redisreplicaset.operator.api.DataNodeStatus;
@@ -20,6 +21,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.VoterStatus;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +127,7 @@ public final class UserSet {
         assertThat(status.phase()).as(status.phaseReason()).isEqualTo(Phase.RUNNING);
         // A completed switchover reports Running before the data nodes are observed again.
         assertThat(status.phaseReason()).isEqualTo(nodes + " of " + nodes + " nodes serve");
-        assertThat(status.readyReplicas()).isEqualTo(nodes);
+        assertThat(status.readyReplicas()).as("readyReplicas").isEqualTo(nodes);
         assertThat(status.replicas()).isEqualTo(nodes);
         assertThat(status.observedGeneration()).isEqualTo(set.getMetadata().getGeneration());
         assertThat(status.unfinishedVoters()).isNull();
@@ -150,9 +152,22 @@ public final class UserSet {
     }
 
     private void assertSpread() {
-        assertThat(pods()).allMatch(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion(), "is ready");
         assertThat(placement().values()).hasSize(3).doesNotHaveDuplicates();
-        assertRunning(3);
+        assertReadyVoters(3);
+    }
+
+    /// Waits until every member is a ready and intact voter, so that the set tolerates its next fault.
+    UserSet awaitIntactVoters(int nodes) {
+        await(name + " has " + nodes + " intact voters").atMost(TIMEOUT).untilAsserted(() -> {
+            assertReadyVoters(nodes);
+            assertThat(status().nodes()).allMatch(DataNodeStatus::intact, "is intact");
+        });
+        return this;
+    }
+
+    private void assertReadyVoters(int nodes) {
+        assertRunning(nodes);
+        assertThat(pods()).allMatch(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion(), "is ready");
         RedisReplicaSetStatus status = status();
         assertThat(Objects.requireNonNull(status.voters()).members())
                 .extracting(VoterStatus::nodeId)
@@ -327,6 +342,20 @@ public final class UserSet {
                                         .socketTimeoutMillis(REPLY_MILLIS)
                                         .build()),
                         Jedis::isConnected);
+    }
+
+    /// Sends `SAVE` to each pod through a port forward, again if a background save is in progress.
+    void saveOnEveryMember() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        for (Pod pod : pods()) {
+            try (LocalPortForward forward = client().pods().resource(pod).portForward(REDIS, loopback, 0);
+                    Jedis member = new Jedis(loopback.getHostAddress(), forward.getLocalPort(), REPLY_MILLIS)) {
+                member.auth(password());
+                await().atMost(TIMEOUT)
+                        .ignoreExceptionsMatching(refusal -> refusal.toString().contains("already in progress"))
+                        .until(member::save, "OK"::equals);
+            }
+        }
     }
 
     /// Probes the `kubernetes` Service, the only one that always has an endpoint.
